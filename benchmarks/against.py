@@ -25,11 +25,11 @@ from pathlib import Path
 import psutil
 
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.checker.operations.conform import against_model, fuzzing, run_files
-from tidegauge.checker.operations.conform.comparison import Ask
-from tidegauge.checker.operations.conform.fixes import output, patches, sources
-from tidegauge.checker.operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.study.operations.conform import against_model, fuzzing, run_files
+from tidegauge.checker.study.operations.conform.comparison import Ask
+from tidegauge.checker.study.operations.conform.fixes import output, patches, sources
+from tidegauge.checker.study.operations.conform.jars import DEFAULT, kafka_jars
 
 SPECS = {"released": "current/kafka", "fixed": "current/kafka-fixed"}
 WALKS, BETWEEN_REPORTS = 10_000, 500

@@ -63,8 +63,8 @@ def measure(words: Sequence[str]) -> None:
 
     gc.set_threshold(WORTH_COLLECTING)
     from tidegauge.checker.cli.application import run
-    from tidegauge.checker.operations.assess.decide import Decider
-    from tidegauge.checker.operations.assess.settings import SCENARIOS
+    from tidegauge.checker.study.operations.assess.decide import Decider
+    from tidegauge.checker.study.operations.assess.settings import SCENARIOS
 
     decide, decided = Decider.decide, dict[str, tuple[float, float]]()
 

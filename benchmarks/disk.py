@@ -21,7 +21,7 @@ from itertools import accumulate, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from tidegauge.checker.operations.disk.metadata_records import Kind
+from tidegauge.checker.study.operations.disk.metadata_records import Kind
 
 ROOT = Path(__file__).resolve().parent.parent
 BROKERS, BATCHES, PER_TOPIC, RUNS = range(1, 7), 10, 10, 3

@@ -23,10 +23,10 @@ from typing import Any
 
 import psutil
 
-from tidegauge.checker.operations.conform import fuzzing, run_files
-from tidegauge.checker.operations.conform.comparison import Ask
-from tidegauge.checker.operations.conform.jars import DEFAULT
-from tidegauge.model.kafka.releases import release
+from tidegauge.checker.study.operations.conform import fuzzing, run_files
+from tidegauge.checker.study.operations.conform.comparison import Ask
+from tidegauge.checker.study.operations.conform.jars import DEFAULT
+from tidegauge.model.study.releases import release
 
 MOST_EVENTS, MILLION, BATCH = 20_000_000, 1_000_000, 50
 WALKS_FOR_CONTROLLER, CONTROLLER = 2_500, "org/apache/kafka/controller"

@@ -29,7 +29,7 @@ ROOT = Path(__file__).resolve().parents[1]
 KIP_320 = ("--log-size", "3", "--records", "3", "--epochs", "4", "--no-reductions")
 CASES = {
     "kafka": ("check", str(ROOT / "benchmarks/kafka-4-merged.toml"), "--json", "result.json"),
-    "kip-320": ("check", str(ROOT / "specs/published/kip-320.toml"), *KIP_320, "--json", "result.json"),
+    "kip-320": ("check", str(ROOT / "specs/study/published/kip-320.toml"), *KIP_320, "--json", "result.json"),
 }
 
 

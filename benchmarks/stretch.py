@@ -22,14 +22,14 @@ from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.checker.commands.overview.entries import DIVERGENCE, LOSS
 from tidegauge.checker.commands.suite.stretch import Stretch, list_raised_bounds
 from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
 from tidegauge.checker.decide.check import decide_exactly
-from tidegauge.checker.kafka.spec.source import KafkaSource
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec, load_spec
+from tidegauge.checker.study.overview.entries import DIVERGENCE, LOSS
+from tidegauge.checker.study.spec.source import KafkaSource
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 
 

@@ -22,6 +22,7 @@ from tidegauge.checker.commands.debug.run import Run
 from tidegauge.checker.commands.export.formats import FORMATS, ExportOptions, format_for
 from tidegauge.checker.commands.export.template import filled
 from tidegauge.checker.commands.suite.verdict import check_design
+from tidegauge.checker.core.result.meaning import spec_warnings
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker.explain.trace_text import trace_lines
@@ -34,7 +35,6 @@ from tidegauge.checker.report.facts import summarise_assumptions
 from tidegauge.checker.report.headline import join_sentences, write_headline
 from tidegauge.checker.report.layouts.terminal import lay_out
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
-from tidegauge.checker.spec.internal.meaning import spec_warnings
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.query import NEVER, REACH, Query
 from tidegauge.checker.spec.staged import spec_of

@@ -57,7 +57,7 @@ class SourceLocation:
 
     @property
     def portable(self) -> str:
-        """As it reads on any machine: `model/kafka/roles/leader.py:29` in tidegauge, else the file's name."""
+        """As it reads on any machine: `model/study/roles/leader.py:29` in tidegauge, else the file's name."""
         return f"{self.portable_file}:{self.line}"
 
     @property

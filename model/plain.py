@@ -42,9 +42,10 @@ from tidegauge.model.language import (
 )
 from tidegauge.model.language.calls.marks import disk, handler, pause
 from tidegauge.model.language.domains import Scalar as _Scalar
-from tidegauge.model.language.internal.messages import Messages
-from tidegauge.model.language.internal.recovered import recovered
-from tidegauge.model.language.internal.typed import (
+from tidegauge.model.language.messages.messages import Messages
+from tidegauge.model.language.plain.flat import parameter
+from tidegauge.model.language.recovered import recovered
+from tidegauge.model.language.values.typed import (
     Actor,
     BoundedList,
     FullDict,
@@ -54,8 +55,7 @@ from tidegauge.model.language.internal.typed import (
     Struct,
     Time,
 )
-from tidegauge.model.language.internal.typed import make_sparse_map as _make_sparse_map
-from tidegauge.model.language.plain.flat import parameter
+from tidegauge.model.language.values.typed import make_sparse_map as _make_sparse_map
 
 __all__ = [
     "UNDEFINED",

@@ -72,6 +72,7 @@ _DEEPEST_PLAIN = 80
 
 _LANGUAGE: Final = "tidegauge.model.language"
 _KAFKA: Final = "tidegauge.model.kafka"
+_STUDY: Final = "tidegauge.model.study"
 _REPLICATION: Final = "tidegauge.model.replication"
 
 
@@ -84,7 +85,7 @@ def written_in_language(name: str, purpose: str) -> Kind:
 def _list_importable_names(module: str) -> tuple[str, ...] | None:
     """Return the public names of a module of the language or the Kafka model, or None for any other module."""
     if module not in (_LANGUAGE, _KAFKA, _REPLICATION, PLAIN) and not module.startswith(
-        (f"{_LANGUAGE}.", f"{_KAFKA}.")
+        (f"{_LANGUAGE}.", f"{_KAFKA}.", f"{_STUDY}.")
     ):
         return None
     try:

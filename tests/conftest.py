@@ -24,8 +24,8 @@ from source_tree import ROOT
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.kafka.machine.comparison import pair
-from tidegauge.model.kafka.staging import build
 from tidegauge.model.language.plain import files as plain_files
+from tidegauge.model.study.staging import build
 
 pytest_plugins = ("forbid_skips", "tiers")
 

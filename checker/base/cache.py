@@ -150,7 +150,11 @@ def engine_hash() -> str:
     content.
     """
     return _key_of_files(
-        {name: digest for name, digest in _hash_all_sources().items() if not name.startswith("model/kafka/")}
+        {
+            name: digest
+            for name, digest in _hash_all_sources().items()
+            if not name.startswith(("model/kafka/", "model/study/"))
+        }
     )
 
 

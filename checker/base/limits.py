@@ -137,7 +137,7 @@ class Lookout:
         if stopped is None or now - (self._reason_since or now) < PATIENCE_SECONDS or _is_unsafe_to_raise(frame):
             return
         self._reason_since = now + 1.0  # so that cleanup is not interrupted again at once
-        from tidegauge.model.language.internal.source_location import (
+        from tidegauge.model.language.staging.source_location import (
             in_user_code,  # it brings the whole language along
         )
 

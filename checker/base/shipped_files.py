@@ -18,7 +18,10 @@ _PACKAGE: Final = Path(__file__).resolve().parent.parent
 _WHEEL_DATA: Final = _PACKAGE / "_data"
 
 SUFFIX: Final = ".toml"
-_READING_ORDER_FILE: Final = f"reading-order{SUFFIX}"
+#: The study of Apache Kafka has its files in folders of this name, which is no part of a spec's name.
+STUDY: Final = "study"
+_READING_ORDER_FILE: Final = f"{STUDY}/reading-order{SUFFIX}"
+_POLICY_SPECS: Final = "strong/policy-"
 
 #: The prefix of the shipped specs that are about other protocols than Kafka's.
 EXAMPLES: Final = "examples/"
@@ -42,7 +45,9 @@ def list_counterexamples() -> list[Path]:
 
 def locate_counterexamples(spec_name: str) -> Path:
     """Return the folder with the shipped counterexamples of the spec of this name."""
-    return counterexamples_folder()
+    if spec_name.startswith(_POLICY_SPECS):
+        return counterexamples_folder()
+    return counterexamples_folder() / STUDY / spec_name.partition("/")[0]
 
 
 def shipped_specs() -> Mapping[str, Path]:
@@ -54,9 +59,9 @@ def shipped_specs() -> Mapping[str, Path]:
 
 @cache
 def _specs_in(folder: Path) -> Mapping[str, Path]:
-    path_by_name = {
-        path.relative_to(folder).with_suffix("").as_posix(): path for path in folder.glob(f"*/**/*{SUFFIX}")
-    }
+    names = {path: path.relative_to(folder).with_suffix("").as_posix() for path in folder.rglob(f"*{SUFFIX}")}
+    names = {path: name.removeprefix(f"{STUDY}/") for path, name in names.items()}
+    path_by_name = {name: path for path, name in names.items() if "/" in name}
     return MappingProxyType(dict(sorted(path_by_name.items())))
 
 

@@ -69,7 +69,10 @@ GROUPS = {
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
 #: The commands whose module is not in `cli/`.
-_ELSEWHERE = {name: f"operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")}
+_ELSEWHERE = {
+    "overview": "study.overview.cli",
+    **{name: f"study.operations.{name}.cli" for name in ("assess", "disk", "lab", "conform")},
+}
 
 #: The libraries on which results depend. `--version` lists them without importing them.
 ENGINE = ("llvmlite", "numpy", "z3-solver")

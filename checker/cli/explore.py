@@ -27,11 +27,11 @@ from tidegauge.checker.cli.project import is_folder_name, project_argument
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.commands.export.project import DEFAULT_FOLDER, last_counterexample
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace.trace_file import is_trace_name, load, read_trace_document, trace_path
 from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.report.console import Console, warn
 from tidegauge.checker.spec import Known, load_spec, spec_for_trace
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.model.errors import ExitCode, TraceError
 

@@ -18,8 +18,8 @@ from tidegauge.checker.core.trace.trace_file import trace_path
 from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Known, Spec, load_spec
-from tidegauge.checker.spec.internal.designs import is_machine
-from tidegauge.checker.spec.internal.folders import is_directory, is_meant, shipped_called
+from tidegauge.checker.spec.designs import is_machine
+from tidegauge.checker.spec.folders import is_directory, is_meant, shipped_called
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import UsageError

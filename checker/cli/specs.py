@@ -20,7 +20,7 @@ from tidegauge.checker.cli.project import is_folder_name, load_spec_or_project
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Spec, load_shipped, load_spec
-from tidegauge.checker.spec.internal.choice import shipped_model
+from tidegauge.checker.spec.choice import shipped_model
 from tidegauge.checker.spec.protocol_source import require_use_for
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.spec.search import find_specs

@@ -16,7 +16,7 @@ from tidegauge.checker.kafka.policy import POLICIES, ask_for_all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.blocks import Block, Paragraph, Verbatim
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import as_kafka
+from tidegauge.checker.spec.choice import as_kafka
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import UsageError
 
@@ -66,7 +66,7 @@ def _load_policy_spec(policy: str, is_plain: bool) -> Spec:
 
     if is_plain and (spec := build_policy_spec(policy)):
         return spec
-    from tidegauge.checker.kafka.spec.policies import load_policy_spec
+    from tidegauge.checker.study.spec.policies import load_policy_spec
 
     return load_policy_spec(policy)
 
@@ -75,7 +75,7 @@ def warn_of_other_meaning(name: str | None, spec: Spec) -> list[Block]:
     """Return a warning if a short name could also mean another spec, with the command for that spec."""
     if not as_kafka(spec.protocol_source):
         return []
-    from tidegauge.checker.kafka.spec.policies import warn_of_ambiguous_name
+    from tidegauge.checker.study.spec.policies import warn_of_ambiguous_name
 
     text, _, command = warn_of_ambiguous_name(name or "", spec).partition("\n")
     return [Paragraph(text, Style.WARNING), Verbatim(command)]

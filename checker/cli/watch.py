@@ -34,7 +34,7 @@ from tidegauge.checker.commands.suite.cache_keys import is_upgraded
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.console import show_cursor
 from tidegauge.checker.report.error_stream import print_note
-from tidegauge.checker.spec.internal.choice import shipped_model
+from tidegauge.checker.spec.choice import shipped_model
 from tidegauge.model.errors import ExitCode, OutputError, UsageError
 from tidegauge.model.sources import WATCHER, source_text
 from tidegauge.model.text_files import DEFAULT_LIMIT

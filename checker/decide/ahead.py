@@ -21,17 +21,18 @@ from tidegauge.checker.base.processes import processes_for
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
 from tidegauge.checker.core.result.account import Account
+from tidegauge.checker.core.result.finding_kinds import Finding
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.diagnostics import ClusterAssumption, ClusterStepFailed
+from tidegauge.checker.decide.checks.group import Group
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.checks.rows import MethodResult, Row, is_met
+from tidegauge.checker.decide.checks.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker.decide.choose_plan import tries_all_sizes
 from tidegauge.checker.decide.command import CHECK, Command
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.diagnostics import ClusterAssumption, ClusterStepFailed
-from tidegauge.checker.decide.groups.group import Group
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.groups.rows import MethodResult, Row, is_met
-from tidegauge.checker.decide.groups.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker.decide.methods.findings.undone import get_lemma_notes, list_holding, list_proved
 from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.decide.plans.conclusion import HARSHER_VERSIONS, STABILITY, STUCK_CLUSTERS, WITHOUT_SHORTCUTS
@@ -41,11 +42,10 @@ from tidegauge.checker.decide.plans.shared_rows import INDUCTION
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.internal.switches import switched
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 #: About the most that a process takes for one part.
 _BYTES_PER_PROCESS: Final = 2**30

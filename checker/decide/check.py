@@ -15,10 +15,10 @@ from tidegauge.checker.base.notes import tell_plan
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind
 from tidegauge.checker.core.result.outcome import Outcome
+from tidegauge.checker.decide.checks.checklist import CAVEATS_TITLE
+from tidegauge.checker.decide.checks.conclusion import Conclusion
 from tidegauge.checker.decide.command import EXACT, Command
 from tidegauge.checker.decide.driver import allow_workers, decide_properties, find_caveats, prepare_conclusion
-from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE
-from tidegauge.checker.decide.groups.conclusion import Conclusion
 from tidegauge.checker.decide.methods.last_counterexample import save_counterexample
 from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.decide.policy import check_policy, is_policy_spec

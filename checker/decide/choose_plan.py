@@ -1,7 +1,7 @@
 """Chooses the sizes that a check is about, and its method at fixed bounds.
 
 An ordinary spec is checked at the bounds that it states. But a machine's, or one that says `method = "all-sizes"` (the
-constant `SIZELESS`), leaves its bounds to the checker, unless the command line has a bound, `--reach` or a method.
+constant `ALL_SIZES`), leaves its bounds to the checker, unless the command line has a bound, `--reach` or a method.
 
 At fixed bounds there are three methods. `search` explores every state. `auto` may replace that search with a proof.
 `quick` may too, and it also stops at the first counterexample, which need not be a shortest one. `resolve_method` picks
@@ -15,18 +15,18 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker.decide.command import Command
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.model.errors import UsageError
 
 if TYPE_CHECKING:
-    from tidegauge.checker.decide.groups.bounded import BoundedCheck
+    from tidegauge.checker.decide.checks.bounded import BoundedCheck
     from tidegauge.checker.spec import Spec
 
 
 def leaves_bounds_open(spec: Spec, options: Options, command: Command) -> bool:
     """Whether neither the spec nor an option has chosen the bounds, or a method that needs them."""
     # A bound on the command line turns the loaded method into `quick`. For a policy, `--replicas 2` is none.
-    leaves_sizes_open = spec.method == SIZELESS or (spec._is_unsized and not spec._is_machine)
+    leaves_sizes_open = spec.method == ALL_SIZES or (spec._is_unsized and not spec._is_machine)
     # A machine's `--never` gets the searches of an invariant.
     has_bounded_query = spec.sought if spec._is_machine else spec.queries
     if not leaves_sizes_open or has_bounded_query or options.method or needing_search(options):
@@ -50,7 +50,7 @@ def resolve_method(spec: Spec, options: Options, command: Command) -> Options:
         method = options.method
     elif needing_search(options):
         method = SEARCH
-    elif spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early):
+    elif spec.method == ALL_SIZES or (spec.method == QUICK and not command.may_stop_early):
         # "all-sizes" is no method at fixed bounds, and `quick` would leave properties open that the command needs.
         method = AUTO
     else:

@@ -15,11 +15,11 @@ from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.outcome import Outcome
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.group import RecoveryGroup
+from tidegauge.checker.decide.checks.machine import MachineCheck
 from tidegauge.checker.decide.choose_plan import resolve_method
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.group import RecoveryGroup
-from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.outcome.bounded import interrupted_outcome
 from tidegauge.checker.decide.outcome.sizes import (
     build_machine_outcome,

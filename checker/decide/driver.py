@@ -14,10 +14,10 @@ from contextlib import ExitStack
 from dataclasses import replace
 
 from tidegauge.checker.base.text import listed
+from tidegauge.checker.decide.checks.announcer import Announcer
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck, fix_recovery_bounds
 from tidegauge.checker.decide.choose_plan import needing_search, tries_all_sizes
-from tidegauge.checker.decide.groups.announcer import Announcer
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck, fix_recovery_bounds
 from tidegauge.checker.decide.methods.findings.lost_messages import make_lossy_check
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
@@ -25,9 +25,9 @@ from tidegauge.checker.decide.plans.requirements import REQUIREMENTS
 from tidegauge.checker.decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.model.errors import UsageError
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, Recovery
+from tidegauge.model.language.recovery import RECOVERABILITY, Recovery
 
 
 def prepare_conclusion(request: Conclusion) -> Conclusion:
@@ -46,7 +46,7 @@ def prepare_conclusion(request: Conclusion) -> Conclusion:
 
 def allow_workers(conclusion: Conclusion, workers: ExitStack) -> None:
     """Let later parts of the check start ahead on any spare cores. The processes end when `workers` is closed."""
-    if not (conclusion.recovery or conclusion.spec.document.data.get("method") == SIZELESS):
+    if not (conclusion.recovery or conclusion.spec.document.data.get("method") == ALL_SIZES):
         return  # such a check has no later part, and is spared these imports
     from tidegauge.checker.base.parts import Parts
     from tidegauge.checker.decide.ahead import LaterParts, count_spare_workers
@@ -126,7 +126,7 @@ def _decide_main_properties(conclusion: Conclusion, spec: Spec, options: Options
         outcome = check_unbounded(spec, options, clock, command)
     else:
         # `quick` accepts a proof or a counterexample of any length.
-        bounded_spec = replace(spec, method=QUICK) if spec.method == SIZELESS else spec
+        bounded_spec = replace(spec, method=QUICK) if spec.method == ALL_SIZES else spec
         outcome = check_at_stated_bounds(bounded_spec, options, clock, command, conclusion.recovery)
 
     conclusion.finish_main_phase(outcome, is_for_all_sizes)

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import caveats_of
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.result.requirements import list_requirements
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.kafka.restrictions.design import find_code_findings, gather_findings
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import caveats_of
 
 
 def finish_result(spec: Spec, outcome: Outcome) -> Result:

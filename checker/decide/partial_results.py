@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.result.outcome import InvariantOutcome, Outcome, unfinished
-from tidegauge.checker.decide.groups.announcer import Announcer
+from tidegauge.checker.decide.checks.announcer import Announcer
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 

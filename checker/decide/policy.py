@@ -18,16 +18,16 @@ from tidegauge.checker.base.observer import Clock, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker.core.result.exercise import with_thresholds
 from tidegauge.checker.core.result.outcome import SKIPPED, InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.decide.checks.constants import find_largest_constant
+from tidegauge.checker.decide.checks.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker.decide.choose_plan import tries_all_sizes
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.constants import find_largest_constant
-from tidegauge.checker.decide.groups.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.proof import SIZELESS, SIZES
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.checker.spec.proof import ALL_SIZES, SIZES
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 _Decide: TypeAlias = Callable[[Spec, Options, Observer, Command], Outcome]
 
@@ -38,7 +38,7 @@ _NEEDS_CERTIFY: Final = (
 
 
 def is_policy_spec(spec: Spec) -> bool:
-    return spec.document.data.get("method") == SIZELESS and not spec._is_machine
+    return spec.document.data.get("method") == ALL_SIZES and not spec._is_machine
 
 
 def check_policy(spec: Spec, options: Options, observer: Observer, command: Command, decide: _Decide) -> Outcome:
@@ -46,7 +46,7 @@ def check_policy(spec: Spec, options: Options, observer: Observer, command: Comm
     temporal_names = [name for name in spec.invariants if name in spec.vocabulary().progress and name != RECOVERABILITY]
     other_names = tuple(name for name in spec.invariants if name not in temporal_names)
     if not (other_names or spec.queries):
-        if spec.method != SIZELESS and not spec._is_unsized:  # the given size must be meant for these properties
+        if spec.method != ALL_SIZES and not spec._is_unsized:  # the given size must be meant for these properties
             return decide(spec, options, observer, command)
         return _check_liveness(spec, temporal_names, options, options.clock(observer))
 
@@ -70,7 +70,7 @@ def _check_other_properties(
         machine_command = command if command.judges_idle else replace(command, may_stop_early=True)
         return convert_outcome(decide(machine_spec, options, observer, machine_command), machine_spec, spec)
     outcome = decide(replace(spec, method=QUICK, _is_unsized=False), options, observer, command)
-    if asks_for_all_sizes and spec.method == SIZELESS and outcome.verdict is Verdict.HOLDS:
+    if asks_for_all_sizes and spec.method == ALL_SIZES and outcome.verdict is Verdict.HOLDS:
         return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, _NEEDS_CERTIFY))
     return outcome
 

@@ -17,21 +17,21 @@ from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.result.outcome import Outcome
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, names_of
+from tidegauge.checker.decide.checks.checklist import RECOVERY_TITLE, Checklist
 from tidegauge.checker.decide.choose_plan import choose_bounded_method, needing_search, resolve_method
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, names_of
-from tidegauge.checker.decide.groups.checklist import RECOVERY_TITLE, Checklist
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome, build_replayed_outcome, interrupted_outcome
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.decide.plans.bounded import BOUNDED, LISTED_RUNS, WITNESSES_AFTER_EARLY_END
 from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.model.errors import ModelFault, UsageError
-from tidegauge.model.language.internal.recovery import Recovery
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.recovery import Recovery
 
 if TYPE_CHECKING:
-    from tidegauge.checker.decide.groups.group import RecoveryGroup
+    from tidegauge.checker.decide.checks.group import RecoveryGroup
     from tidegauge.checker.spec import Spec
 
 #: The titles in the checklist that a waiting user sees.

@@ -15,9 +15,9 @@ from tidegauge.checker.core.trace.last_step import holds_on_arrival
 from tidegauge.checker.core.trace.trace import Trace
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.evaluate import Memo, evaluate
-from tidegauge.model.language.internal.draft import drafts
-from tidegauge.model.language.internal.updates import step_of
 from tidegauge.model.language.plain.files import RUNTIME
+from tidegauge.model.language.staging.draft import drafts
+from tidegauge.model.language.staging.updates import step_of
 
 
 def describe_breaking_line(trace: Trace) -> str:

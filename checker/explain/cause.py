@@ -41,14 +41,14 @@ from tidegauge.checker.core.trace.trace import Trace
 from tidegauge.checker.explain.blamed_edits import find_blamed_edits, quote_cuts
 from tidegauge.checker.explain.decisive_steps import DecisiveStep, find_last_assignments, find_needed_message
 from tidegauge.checker.explain.departure import Departure, find_departures
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Op, cells_read, walk
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import NO_DEADLOCK, Predicate, State
 from tidegauge.model.language.show import differences, sentence, show_state, snapshot
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 #: Values that have not changed since the initial state are listed only while the list stays this short.
 _SHORT_LIST_LENGTH: Final = 6

@@ -19,9 +19,9 @@ from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.calls.wording import find_call, list_deliveries
 from tidegauge.model.language.evaluate import apply, enabled
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.show import differences
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 
 class DecisiveStep(NamedTuple):

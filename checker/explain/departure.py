@@ -25,8 +25,8 @@ from tidegauge.checker.core.trace.last_step import holds_on_arrival
 from tidegauge.checker.core.trace.trace import Trace
 from tidegauge.checker.explain.other_rules import CrossReplay, is_user_step, load_at_trace_bounds, pair_trace_with_spec
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.traits import OtherRules
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.traits import OtherRules
 from tidegauge.checker.spec.wording import rules_of
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import apply, enabled

@@ -21,13 +21,13 @@ from dataclasses import dataclass
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.explain.flights import Event, Flight, declared_flights
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language import telling
+from tidegauge.model.language import callbacks
 from tidegauge.model.language.drawing import Lane
-from tidegauge.model.language.internal.arguments import arguments_of
-from tidegauge.model.language.internal.messages import networks
-from tidegauge.model.language.internal.network import Dropped, InFlight
+from tidegauge.model.language.messages.messages import networks
+from tidegauge.model.language.messages.network import Dropped, InFlight
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import drawn_step, snapshot
+from tidegauge.model.language.values.arguments import arguments_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +99,7 @@ def _follow_listed_messages(trace: Trace) -> tuple[list[Flight], list[tuple[Even
         except ModelError as error:
             # The model's display code has failed. Keep the open flights, and show the error as a note.
             pending_messages = [pending for flight, pending in in_flight.items() if flight.ended is None]
-            step_drawing = (*step_drawing, Note((), telling.remark(error)))
+            step_drawing = (*step_drawing, Note((), callbacks.remark(error)))
         ended_flights = [flight for flight in in_flight if flight.ended is not None]
         previous_flights = in_flight
         in_flight = _match_flights(in_flight, pending_messages, step_drawing, number)
@@ -127,10 +127,12 @@ def _deliver_and_list(trace: Trace, number: int, in_flight: dict[Flight, InFligh
     Both run the model's display code, so they go through `telling.answer`, which turns any failure into a `ModelError`.
     """
     arguments = {"trace": trace, "number": number, "in_flight": in_flight}
-    telling.answer("following the messages", _end_flights, form=telling.anything, snapshots=(), parameters=arguments)
+    callbacks.answer(
+        "following the messages", _end_flights, form=callbacks.anything, snapshots=(), parameters=arguments
+    )
     list_messages = trace.protocol._in_flight or (lambda _: ())
     state = snapshot(trace.protocol, trace.states[number])
-    return telling.answer("listing the messages", list_messages, form=list, snapshots=(state,))
+    return callbacks.answer("listing the messages", list_messages, form=list, snapshots=(state,))
 
 
 def _end_flights(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> None:

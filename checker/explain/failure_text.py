@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker.base.text import Line, Style, listed, wrapped
+from tidegauge.checker.core.result.meaning import gloss
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.reason import Reason
 from tidegauge.checker.explain.breaking_line import describe_breaking_line
 from tidegauge.checker.explain.frames import Timeline, describe_log_damage
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import gloss
 
 
 def summarise_failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:

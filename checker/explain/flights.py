@@ -12,8 +12,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from tidegauge.checker.core.trace import Trace
-from tidegauge.model.language.internal.messages import RECEIVER, networks
-from tidegauge.model.language.internal.traffic import Letter, Traffic, actors, count_messages, name_endpoint, traffic
+from tidegauge.model.language.messages.messages import RECEIVER, networks
+from tidegauge.model.language.messages.traffic import Letter, Traffic, actors, count_messages, name_endpoint, traffic
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import draw_message
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.reason import Reason
 from tidegauge.checker.core.trace.trace_file import StoredTrace
@@ -19,11 +20,10 @@ from tidegauge.checker.explain.diagram import Diagram, diagram_of
 from tidegauge.checker.explain.record_history import RecordHistory, identity, read_record_history, record_history
 from tidegauge.checker.explain.story import heading
 from tidegauge.checker.explain.turning_point import turning_point, turning_text
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
-from tidegauge.model.language.internal.network import Dropped
 from tidegauge.model.language.lanes import drawn
+from tidegauge.model.language.messages.network import Dropped
 from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Change, differences, drawn_step, show_state

@@ -18,7 +18,7 @@ from pathlib import Path
 from tidegauge.checker.core.trace.kafka_comparison import Beside
 from tidegauge.checker.core.trace.trace import Trace, replay
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import apply, enabled, step_text, successors
 from tidegauge.model.language.protocol import Protocol, State, Step

@@ -10,8 +10,8 @@ from tidegauge.checker.base.text import (
     steps_text,
 )
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.spec.internal.readings import describe_readings
-from tidegauge.model.language.internal.recovery import Recovery
+from tidegauge.checker.spec.lowered_bounds import describe_readings
+from tidegauge.model.language.recovery import Recovery
 
 
 def same_story(one: Trace, other: Trace) -> bool:

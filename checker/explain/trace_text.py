@@ -25,9 +25,9 @@ from tidegauge.checker.explain.step_table import step_table
 from tidegauge.checker.explain.story import heading, same_story
 from tidegauge.checker.explain.variable_rows import TraceView
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.errors import UsageError
-from tidegauge.model.language.internal.messages import networks
+from tidegauge.model.language.messages.messages import networks
 
 _MIN_WIDTH: Final = 40
 _CHANGES: Final = TraceView()

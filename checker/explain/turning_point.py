@@ -14,9 +14,9 @@ from typing import Final
 from tidegauge.checker.core.trace import Trace
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import evaluate, successors
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import State
 from tidegauge.model.language.show import show_state
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 #: How many states may be examined, for all states of the trace together, so that a trace prints quickly.
 MOST_STATES: Final = 20_000

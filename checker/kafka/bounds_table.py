@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker.kafka.machine.comparison.cells import cells_of
-from tidegauge.checker.spec.internal.bounds_table import Bounds, least_bound_above
+from tidegauge.checker.spec.bounds_table import Bounds, least_bound_above
 from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.language.protocol import Protocol, State
 

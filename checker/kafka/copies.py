@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, cast
 
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 
 if TYPE_CHECKING:
     from tidegauge.checker.kafka.machine.edits import MachineEdits

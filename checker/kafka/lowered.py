@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.spec.internal.keys import LARGER_SIZES, RESTRICTS
-from tidegauge.checker.spec.internal.readings import LARGEST_SEARCHED
+from tidegauge.checker.spec.keys import LARGER_SIZES, RESTRICTS
+from tidegauge.checker.spec.lowered_bounds import LARGEST_SEARCHED
 from tidegauge.checker.spec.spec import Spec
 
 

@@ -12,11 +12,11 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import ShippedModel, register
-from tidegauge.checker.spec.internal.keys import VARIANT
-from tidegauge.checker.spec.internal.traits import Traits
+from tidegauge.checker.spec.choice import ShippedModel, register
+from tidegauge.checker.spec.keys import VARIANT
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.table import Table
+from tidegauge.checker.spec.traits import Traits
 from tidegauge.checker.spec.user_protocol import UserSource
 
 #: The variant that a trace of a truncation policy names.
@@ -34,13 +34,13 @@ def _make_traits(source: ProtocolSource) -> Traits:
         return PolicyTraits(source) if isinstance(source, PolicySource) else MachineTraits(source)
     if isinstance(source, UserSource) and not source._mentions(_FULL_MODEL):
         return Traits(source)
-    from tidegauge.checker.kafka.spec.traits import CustomTraits, KafkaTraits
+    from tidegauge.checker.study.spec.traits import CustomTraits, KafkaTraits
 
     return CustomTraits(source) if isinstance(source, UserSource) else KafkaTraits(source)
 
 
 def _read_variant(table: Table) -> ProtocolSource:
-    from tidegauge.checker.kafka.spec.source import kafka_source
+    from tidegauge.checker.study.spec.source import kafka_source
 
     return kafka_source(table)
 
@@ -58,13 +58,13 @@ def _read_source_of_trace(document: Mapping[str, Any], code: Sequence[Path], pol
         from tidegauge.checker.kafka.machine.policy_specs import read_source_of_trace
 
         return read_source_of_trace(document, policy)
-    from tidegauge.checker.kafka.spec.source import kafka_source_of
+    from tidegauge.checker.study.spec.source import kafka_source_of
 
     return kafka_source_of(document, code, policy)
 
 
 def _list_missing_features(requests: Any) -> Iterable[dict[str, str]]:
-    from tidegauge.checker.kafka.spec.missing_features import missing_features
+    from tidegauge.checker.study.spec.missing_features import missing_features
 
     return missing_features(requests)
 

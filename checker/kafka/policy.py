@@ -11,13 +11,13 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, is_slip, nearest
 from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES, is_user_policy
 from tidegauge.model.kafka.truncation.loading import FUNCTIONS, read_policy
 from tidegauge.model.kafka.truncation.policies import kip_279
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 #: The name of the spec of each policy that `tidegauge overview` has a row for.
 POLICIES: Final = {
@@ -64,5 +64,5 @@ def ask_for_all_sizes(spec: Spec) -> Spec:
 
 def _leave_sizes_open(spec: Spec) -> Spec:
     """Set the method `all-sizes`, both in the spec and in its TOML."""
-    document = replace(spec.document, data={**spec.document.data, "method": SIZELESS})
-    return replace(spec, method=SIZELESS, document=document)
+    document = replace(spec.document, data={**spec.document.data, "method": ALL_SIZES})
+    return replace(spec, method=ALL_SIZES, document=document)

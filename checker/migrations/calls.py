@@ -23,8 +23,8 @@ from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.calls.roles import CALLS, MESSAGE, WAITING_CALLS
 from tidegauge.model.language.calls.wording import format_call
 from tidegauge.model.language.evaluate import apply, enabled, step_text
-from tidegauge.model.language.internal.messages import OVERTAKES, Kind
-from tidegauge.model.language.internal.traffic import Letter, count_messages, parameters
+from tidegauge.model.language.messages.messages import OVERTAKES, Kind
+from tidegauge.model.language.messages.traffic import Letter, count_messages, parameters
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import to_json
 

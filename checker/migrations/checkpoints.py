@@ -33,7 +33,7 @@ from tidegauge.checker.base.cache import digest_file
 from tidegauge.checker.base.shipped_files import specs_folder
 from tidegauge.checker.migrations.edited_invariants import drop_added_invariants
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.query import PLAIN_FIRST
 from tidegauge.checker.spec.unbounded import UNBOUNDED

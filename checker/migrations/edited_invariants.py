@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 
 
 def drop_added_invariants(spec: Spec, begun_names: Sequence[str]) -> Spec:

@@ -14,6 +14,8 @@ from typing import Final
 
 _KAFKA: Final = "tidegauge.model.kafka"
 _RULES: Final = f"{_KAFKA}.rules"
+_STUDY: Final = "tidegauge.model.study"
+_FULL_MODEL: Final = "assembly|bugs|core|extension|optional|proofs|protocol|releases|roles|staging|variant"
 _ROLES: Final = "controller|fetch|follower|leader|synchrony"
 
 #: Patterns of old modules, and what replaces each. They apply one after another.
@@ -23,6 +25,8 @@ _MOVED_MODULES: Final = {
     rf"^{_KAFKA}\.registry$": f"{_KAFKA}.assembly.features",
     rf"^{_KAFKA}\.({_ROLES}|broker|ledger|positions|state|succession)$": _RULES,
     rf"^{_KAFKA}\.(core\.({_ROLES}|invariants|quiet|runs)|mechanisms(\..+)?)$": _RULES,
+    rf"^{_KAFKA}\.core\.state$": f"{_KAFKA}.state",
+    rf"^{_KAFKA}\.(?=({_FULL_MODEL})\b)": f"{_STUDY}.",
 }
 #: The module `core.state` still has its types, but has lost these conditions.
 _CONDITIONS: Final = ("follows", "is_active", "is_enough", "is_true_leader", "presumes_leadership")
@@ -87,13 +91,13 @@ def _advise_on_upgrade(old_module: str, name: str) -> str:
     from tidegauge.model.language.marks import ActionFunction  # late, since every command imports this module
 
     kafka_folder = Path(inspect.getfile(importlib.import_module(_KAFKA))).parent
-    paths = sorted(kafka_folder.rglob("*.py"))
+    paths = sorted([*kafka_folder.rglob("*.py"), *kafka_folder.with_name("study").rglob("*.py")])
     homes = [path for path in paths if f"\ndef {name}(" in path.read_text(encoding="utf-8")]
     # If several modules have the name, only the one with the old module's name can be meant.
     homes = [path for path in homes if path.stem == old_module.rpartition(".")[2]] or homes
     if len(homes) != 1:
         return "Write it in your own file. `tidegauge show SPEC` prints the code that Kafka's model has today"
-    module = ".".join((_KAFKA, *homes[0].relative_to(kafka_folder).with_suffix("").parts))
+    module = ".".join(("tidegauge.model", *homes[0].relative_to(kafka_folder.parent).with_suffix("").parts))
     if isinstance(getattr(importlib.import_module(module), name), ActionFunction):
         return f'Take this action from model.get("{name}")'
     return (

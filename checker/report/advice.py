@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from tidegauge.checker.base.verdict import ReasonKind, Stopped, Verdict
+from tidegauge.checker.core.prove.guesses import PASTE_INSTRUCTION
 from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.report.blocks import GAP, Block, Code, Paragraph, Verbatim
 from tidegauge.checker.report.proofs.induction import show_counterexample_to_induction, show_review
-from tidegauge.checker.spec.internal.guesses import PASTE_INSTRUCTION
 
 _LIMIT_FLAGS: Final = {
     Stopped.TIME_LIMIT: "--time-limit",

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker.commands.suite.gated import GatedSpec
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.explain.blamed_edits import find_blamed_edits
 from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.report.findings import counterexample, place_in_own_spec
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.model.errors import SourceLocation
 
 

@@ -36,6 +36,8 @@ from tidegauge.checker.base.text import (
     steps_text,
 )
 from tidegauge.checker.core.result.certify.result import Certification, Claim, Status
+from tidegauge.checker.core.result.finding_kinds import FindingKind, Placement
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.explain.trace_text import step_lines
 from tidegauge.checker.report.blocks import (
@@ -57,8 +59,6 @@ from tidegauge.checker.report.proofs.induction import (
     show_review,
 )
 from tidegauge.checker.report.suggestion import show_suggestion
-from tidegauge.checker.spec.internal.findings import FindingKind, Placement
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL

@@ -8,8 +8,8 @@ from typing import Final
 
 from tidegauge.checker.base.text import BLANK, Line, Style, count_text, line, wrapped
 from tidegauge.checker.commands.analysis.mutant_results import MutationReport
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import in_words
 
 _COMPLETE_SEARCH_HINT: Final = (

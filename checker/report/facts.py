@@ -10,11 +10,13 @@ from collections.abc import Collection, Iterator
 from typing import TypeAlias
 
 from tidegauge.checker.base.limits import describe_phase
+from tidegauge.checker.base.sampling import flags_text, only_smaller_text
 from tidegauge.checker.base.shipped_files import shipped_name
-from tidegauge.checker.base.sliced import flags_text, only_smaller_text
 from tidegauge.checker.base.text import Style, count_text, listed, rate_text, seconds_text, steps_text
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.account import KNOWN, LAST
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Placement
+from tidegauge.checker.core.result.meaning import advise_on_unselected, is_for_all_sizes, sizes_text
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.options import QUICK, SEARCH
@@ -22,11 +24,9 @@ from tidegauge.checker.report.blocks import Fact
 from tidegauge.checker.report.headline import STOPS_AT_VIOLATION, join_sentences
 from tidegauge.checker.report.reductions import describe_dropped, summarise_reductions
 from tidegauge.checker.report.verdicts import name_stored_unit
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Placement
-from tidegauge.checker.spec.internal.meaning import advise_on_unselected, is_for_all_sizes, sizes_text
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.load import KEYS
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.wording import rules_of, rules_text
 
 
@@ -102,7 +102,7 @@ def _list_warnings(result: Result, printed: Collection[Finding]) -> _Rows:
                 Fact("warning", locate_finding(finding), Style.WARNING),
             )
     outcome = result.outcome
-    for name, bounds in outcome._account.sliced.only_smaller.items() if outcome._account.sliced else ():
+    for name, bounds in outcome._account.sampling.only_smaller.items() if outcome._account.sampling else ():
         yield _CHECK, Fact("warning", only_smaller_text(name, bounds), Style.WARNING)
     for invariant in outcome.invariants:
         yield _TRACE | _VERBOSE, Fact("stuck", advise_on_unselected(result.checked_spec, invariant.name))
@@ -121,7 +121,7 @@ def _describe_work(result: Result) -> _Rows:
         Fact("lemmas", f"The proof uses {count_text(notes.learned, 'learned lemmas')}." * bool(notes.learned)),
     )
     yield (
-        _TRACE | _LONG if notes.sliced and notes.sliced.found_at else _LONG,
+        _TRACE | _LONG if notes.sampling and notes.sampling.found_at else _LONG,
         Fact("sampled", _describe_sampling(outcome)),
     )
     yield _TRACE | _VERBOSE, Fact("not checked", listed(unchecked_names))
@@ -185,7 +185,7 @@ def list_unchecked_properties(outcome: Outcome) -> list[InvariantOutcome]:
 
 
 def _may_have_shorter_trace(outcome: Outcome) -> bool:
-    if outcome.method == SIZELESS:  # which searches at several sizes
+    if outcome.method == ALL_SIZES:  # which searches at several sizes
         return any(invariant.trace for invariant in outcome.invariants)
     # A verdict's own method is `QUICK` only if its trace need not be a shortest one.
     is_sampled = any(invariant.method == QUICK for invariant in outcome.invariants)
@@ -199,10 +199,10 @@ def _describe_method(outcome: Outcome) -> str:
         if replayed_run == KNOWN:  # a shipped run, which is not named, since the user has never seen it
             return "a shorter trace may exist"
         # That the user's last counterexample still fails is always said. A check for all sizes names no other replay.
-        names_replay = replayed_run == LAST or (replayed_run and outcome.method != SIZELESS)
+        names_replay = replayed_run == LAST or (replayed_run and outcome.method != ALL_SIZES)
         return f"{f'replay of {replayed_run}' if names_replay else outcome.method}: a shorter trace may exist"
-    if outcome.method == SIZELESS:
-        return f"{SIZELESS}: growing bounds, and induction"
+    if outcome.method == ALL_SIZES:
+        return f"{ALL_SIZES}: growing bounds, and induction"
     if outcome.method == QUICK and any(prop.trace and not prop.is_about_runs for prop in outcome.invariants):
         return f"{QUICK}: the trace is a shortest one"
     return "" if outcome.method == SEARCH else _describe_induction(outcome)
@@ -221,12 +221,12 @@ def _describe_induction(outcome: Outcome) -> str:
 
 def _describe_sampling(outcome: Outcome) -> str:
     """A width search may try smaller bounds than the user's. `found_at` has those of a trace that was found there."""
-    sliced = outcome._account.sliced
-    if not (sliced and sliced.slices):
+    sampling = outcome._account.sampling
+    if not (sampling and sampling.slices):
         return ""
-    text = f"{count_text(sliced.states, 'states')}, by width search"
-    if sliced.found_at:
-        text += f". The trace was found with {flags_text(sliced.found_at)}, and replayed at the bounds above."
+    text = f"{count_text(sampling.states, 'states')}, by width search"
+    if sampling.found_at:
+        text += f". The trace was found with {flags_text(sampling.found_at)}, and replayed at the bounds above."
     return text
 
 

@@ -7,11 +7,11 @@ from typing import Final
 
 from tidegauge.checker.base.text import count_text, listed, steps_text
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Placement
+from tidegauge.checker.core.result.meaning import Extent, spec_display_name
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.report.verdicts import describe_violations, name_stored_unit
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Placement
-from tidegauge.checker.spec.internal.meaning import Extent, spec_display_name
 from tidegauge.model.errors import ExitCode
 
 #: The reasons to stop at a counterexample, which leave the other properties unchecked.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tidegauge.checker.commands.suite.gated import GatedSpec
-from tidegauge.checker.spec.internal.findings import Effect, Finding, FindingKind
+from tidegauge.checker.core.result.finding_kinds import Effect, Finding, FindingKind
 
 
 def end_of(place: str, room: int) -> str:

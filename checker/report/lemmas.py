@@ -22,6 +22,8 @@ from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.certify.result import InductionCounterexample
 from tidegauge.checker.core.result.certify.review import FailureKind, Review, UnprovedClaim
 from tidegauge.checker.core.result.certify.round import LemmaRound
+from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.compact import run_of
@@ -36,8 +38,6 @@ from tidegauge.checker.report.blocks import (
 )
 from tidegauge.checker.report.proofs.induction import induction_document, show_review
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
 from tidegauge.model.language.calls.wording import name_step

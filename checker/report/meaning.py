@@ -9,9 +9,9 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.result.result import Result
-from tidegauge.checker.spec.internal.findings import FindingKind
 
 
 def list_footnotes(results: Iterable[Result], with_rules: bool = False) -> list[str]:

@@ -11,13 +11,13 @@ from pathlib import Path
 from tidegauge.checker.base.shipped_files import shipped_name
 from tidegauge.checker.base.text import Style, count_text, listed
 from tidegauge.checker.commands.export.project import last_counterexample, project_name
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.result.outcome import Endings, Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.explain.other_rules import also_in_base
 from tidegauge.checker.report.blocks import GAP, Block, Cell, Drawing, Heading, Paragraph, Table, Verbatim
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import drawing_all, explaining, exporting
 
 _PICTURE = Path("out.svg")

@@ -10,16 +10,16 @@ from collections.abc import Iterator, Sequence
 from itertools import chain, groupby
 
 from tidegauge.checker.base.text import BLANK, Line, Style, line, wrapped
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.meaning import spec_display_name
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.show.functions import Listing, PrintedFunction
 from tidegauge.checker.spec.show.variables import Variable, domain_text, list_variables
 from tidegauge.checker.spec.wording import within_and_source
 from tidegauge.model.errors import UsageError, nearest
-from tidegauge.model.language.internal.arguments import without_keys
-from tidegauge.model.language.internal.meanings import INITIAL
 from tidegauge.model.language.protocol import NO_DEADLOCK, Protocol
+from tidegauge.model.language.staging.meanings import INITIAL
+from tidegauge.model.language.values.arguments import without_keys
 
 _MARGIN = "    "
 

@@ -14,6 +14,7 @@ from tidegauge.checker.base.text import (
     seconds_text,
 )
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.heuristics.simulate.simulation import Simulation
 from tidegauge.checker.report import runs
@@ -28,7 +29,6 @@ from tidegauge.checker.report.blocks import (
 )
 from tidegauge.checker.report.facts import Occasion, list_facts
 from tidegauge.checker.report.verdicts import STYLE_OF, describe_violations, list_answers, list_verdicts
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 
 
 def describe_simulation(result: Result, simulation: Simulation, stored: Mapping[str, Path]) -> Iterator[Block]:

@@ -16,6 +16,7 @@ from tidegauge.checker.base.text import (
 )
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.suite.stretch import CHANGED, UNKNOWN, Stretch, StretchedResult
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.report.blocks import (
     GAP,
     Block,
@@ -29,7 +30,6 @@ from tidegauge.checker.report.headline import write_headline
 from tidegauge.checker.report.result import result_document
 from tidegauge.checker.report.table import STATES, build_table, build_verdict_cell
 from tidegauge.checker.report.verdicts import STYLE_OF, describe_violations
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import explaining, in_words
 
 #: The files of traces, by spec and property.

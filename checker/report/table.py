@@ -17,7 +17,7 @@ from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.report.blocks import Cell, Table
 from tidegauge.checker.report.layouts.terminal_table import MARK, UNASKED
 from tidegauge.checker.report.verdicts import choose_style
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 
 CRASH: Final = "†"
 REPLAYED: Final = "replayed"
@@ -62,7 +62,7 @@ def build_verdict_cells(result: Result) -> dict[str, Cell]:
 
 def build_count_cell(outcome: Outcome) -> Cell:
     """Return the number of stored states, as `123,311`, or `over 123,311` for an incomplete search."""
-    if outcome.method == SIZELESS:  # a check for all sizes makes several searches
+    if outcome.method == ALL_SIZES:  # a check for all sizes makes several searches
         return Cell("uncounted", Style.FAINT)
     return Cell(f"{'' if outcome.explored.is_sufficient else 'over '}{outcome.explored.distinct:,}", Style.FAINT)
 

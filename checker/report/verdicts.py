@@ -7,11 +7,11 @@ from typing import Final
 
 from tidegauge.checker.base.text import Style, agreeing, count_text, listed, steps_text
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.core.result.meaning import Extent, gloss, scope_text
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome, Outcome, surprise
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.report.blocks import Cell
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.meaning import Extent, gloss, scope_text
 from tidegauge.checker.spec.wording import bounds_text
 
 STYLE_OF: Final = {Verdict.HOLDS: Style.GOOD, Verdict.VIOLATED: Style.BAD, Verdict.INCONCLUSIVE: Style.WARNING}

@@ -27,21 +27,21 @@ from functools import cached_property, partial
 from typing import Any, Final, NoReturn
 
 from tidegauge.checker.base.text import cut
-from tidegauge.checker.spec.internal.one_line import join_condition_lines
+from tidegauge.checker.spec.one_line import join_condition_lines
 from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest
 from tidegauge.model.internal.seen import Caution, warn
 from tidegauge.model.language.domains import Domain, Map, Record, Sequence
 from tidegauge.model.language.formula import Formula
-from tidegauge.model.language.internal.messages import Messages
-from tidegauge.model.language.lacking import NoCondition, call_text
 from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.messages.messages import Messages
 from tidegauge.model.language.plain.files import USE_PLAIN
 from tidegauge.model.language.plain.queries import BUILT_IN_NAMES, as_explicit, as_plain
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.scalars import Truth
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.staging.functions import adding
+from tidegauge.model.language.unsupported import NoCondition, call_text
 from tidegauge.model.lint import slips
 
 STATE: Final = "state"

@@ -21,9 +21,9 @@ from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import CERTIFY, INVARIANTS
 
-ALL_SIZES: Final = "all_sizes"
+_ALL_SIZES_KEY: Final = "all_sizes"
 #: With this value of the spec's top-level key `method`, `tidegauge check` also aims at a verdict for all sizes.
-SIZELESS: Final = "all-sizes"
+ALL_SIZES: Final = "all-sizes"
 _FIXED: Final = "fixed"
 #: A proof for all sizes always leaves the `SIZES` arbitrary, and the `COUNTS` of faults unless they are 0 or fixed.
 SIZES: Final = ("log_size", "records", "epochs")
@@ -56,20 +56,24 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
     if table is None:
         return None
     # `want_only` refuses other keys. `names` reads a list, given the valid names, a noun for errors and any default.
-    table.want_only(("bounds", INVARIANTS, ALL_SIZES, _FIXED))
+    table.want_only(("bounds", INVARIANTS, _ALL_SIZES_KEY, _FIXED))
     names = table.names(INVARIANTS, provable, "provable invariant") if INVARIANTS in table.values else provable
     if not names:
         raise table.error(f"[{CERTIFY}] has no invariant to prove", instead="Select one that is expected to hold")
     bounds = table.table("bounds")
     request = ProofRequest(source if bounds is None else source.with_bounds_table(bounds), tuple(names))
-    all_sizes = table.values.get(ALL_SIZES, False)
+    all_sizes = table.values.get(_ALL_SIZES_KEY, False)
     kept = table.names(_FIXED, COUNTS, "count", [])
     if kept and not all_sizes:
-        raise table.error(f"{_FIXED} is for a proof for all sizes", _FIXED, instead=f"Add {ALL_SIZES}, or remove it")
+        raise table.error(
+            f"{_FIXED} is for a proof for all sizes", _FIXED, instead=f"Add {_ALL_SIZES_KEY}, or remove it"
+        )
     if isinstance(all_sizes, list):
-        return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=kept)
+        return replace(request, all_sizes=table.names(_ALL_SIZES_KEY, provable, "provable invariant"), kept=kept)
     if not isinstance(all_sizes, bool):
-        raise table.error(f"{ALL_SIZES} is {shown(all_sizes)}", ALL_SIZES, instead="Give true, or a list of invariants")
+        raise table.error(
+            f"{_ALL_SIZES_KEY} is {shown(all_sizes)}", _ALL_SIZES_KEY, instead="Give true, or a list of invariants"
+        )
     if not all_sizes:
         return request
     # Above, `bounds` served the bounded proof. With `all_sizes = true` there is none, so a bound can only mean "keep
@@ -78,6 +82,6 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
         kept += tuple(bounds.values)
     for name in SIZES:
         if name in kept:
-            instead = f"Remove it, or list invariants in {ALL_SIZES} to ask for both proofs"
+            instead = f"Remove it, or list invariants in {_ALL_SIZES_KEY} to ask for both proofs"
             raise table.error(f"a proof for all sizes takes no number for {name}", "bounds", name, instead=instead)
     return replace(request, all_sizes=request.invariants, kept=kept, is_bounded=False)

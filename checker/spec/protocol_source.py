@@ -21,8 +21,8 @@ from typing import Protocol as Interface
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.model.errors import ModelError, ModelFault, TraceError, UsageError
 from tidegauge.model.internal.switches import switched
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, RecoveryCondition
 from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate, Protocol
+from tidegauge.model.language.recovery import RECOVERABILITY, RecoveryCondition
 
 #: The most interchangeable values of one kind, such as replicas. Symmetry reduction tries every order of those that
 #: look alike, and 8! is 40,320 orders for one state.

@@ -13,15 +13,15 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
-from tidegauge.checker.spec.internal.action_witness import ActionWitness
+from tidegauge.checker.spec.action_witness import ActionWitness
 from tidegauge.model.errors import ModelError, TraceError
 from tidegauge.model.language.domains import Enum, Scalarset
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.plain.files import is_rewritten
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.scalars import Truth
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 NEVER: Final = "never"
 REACH: Final = "reach"

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from tidegauge.checker.options import SEARCH
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import TidegaugeError
@@ -52,7 +52,7 @@ def spec_of(protocol: Protocol) -> Spec:
     for spec in protocol._specs:
         with suppress(TidegaugeError):  # its files may have changed since, or be gone
             if spec.protocol() == protocol:
-                return replace(spec, method=SEARCH) if spec.method == SIZELESS else spec
+                return replace(spec, method=SEARCH) if spec.method == ALL_SIZES else spec
     # The path and the function's name are placeholders, since nothing is run.
     source = StagedSource(protocol.name, Path(), "", staged=protocol)
     # A spec lists liveness properties (`progress`) among its invariants. Witnesses are conditions to be reached.

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Final
 
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import UsageError
 

@@ -19,7 +19,7 @@ from tidegauge.model.kafka.truncation.any_protocol import truncate_log
 from tidegauge.model.kafka.truncation.policy import Cut, either_cut
 
 if TYPE_CHECKING:
-    from tidegauge.model.kafka.exports import (
+    from tidegauge.model.study.exports import (
         NAMED_VARIANTS,
         Initial,
         InitialReplica,
@@ -39,7 +39,7 @@ else:
     def __getattr__(name: str) -> object:
         if name not in __all__:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        from tidegauge.model.kafka import exports
+        from tidegauge.model.study import exports
 
         return getattr(exports, name)
 

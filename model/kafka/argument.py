@@ -48,8 +48,8 @@ from tidegauge.model.kafka.lemmas.restated import Terms as _Terms
 from tidegauge.model.kafka.lemmas.terms import Broker as _Broker
 from tidegauge.model.kafka.lemmas.terms import get_rules as _get_rules
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, maximum, where
-from tidegauge.model.language.internal.restated import Restated as _Restated
-from tidegauge.model.language.internal.source_location import in_user_code as _in_user_code
+from tidegauge.model.language.restated import Restated as _Restated
+from tidegauge.model.language.staging.source_location import in_user_code as _in_user_code
 
 __all__ = [
     "acknowledged_records_have_one_offset",

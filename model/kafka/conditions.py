@@ -10,7 +10,7 @@ from typing import Any, Final
 from tidegauge.model.kafka.layout import layout
 from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, maximum, minimum
-from tidegauge.model.language.internal.sizeless import key_count
+from tidegauge.model.language.values.sizeless import key_count
 
 
 def holds_the_same(one: ReplicaState, other: ReplicaState, offset: Number | int) -> Truth:

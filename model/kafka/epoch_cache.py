@@ -21,8 +21,8 @@ from typing import Any, Final
 
 from tidegauge.model.kafka.state import Epoch, Offset, ReplicaState
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, first, maximum, none, where
-from tidegauge.model.language.internal.sizeless import key_count
 from tidegauge.model.language.scalars import as_truth
+from tidegauge.model.language.values.sizeless import key_count
 
 UNDEFINED: Final = -1
 

@@ -19,9 +19,9 @@ from typing import Any, Final, NamedTuple
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Map, all_of, any_of, implies, maximum, none, where
-from tidegauge.model.language.internal.draft import draft_of
-from tidegauge.model.language.internal.sizeless import is_false
-from tidegauge.model.language.internal.source_location import here
+from tidegauge.model.language.staging.draft import draft_of
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.values.sizeless import is_false
 
 #: Each variable with what a report calls it.
 VARIABLES: Final = {

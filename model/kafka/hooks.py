@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from tidegauge.model.kafka.extension import handlers
-from tidegauge.model.kafka.extension.context import with_rules
-from tidegauge.model.kafka.extension.handlers import HOOKS, run_handler
+from tidegauge.model.study.extension import handlers
+from tidegauge.model.study.extension.context import with_rules
+from tidegauge.model.study.extension.handlers import HOOKS, run_handler
 
 __all__ = ["HOOKS", "fire", "run_handler"]
 

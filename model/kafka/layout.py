@@ -18,8 +18,8 @@ from typing import Any, Final, cast
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import Protocol, Record
-from tidegauge.model.language.internal.containers import view
-from tidegauge.model.language.internal.draft import Draft, being_staged, draft_of
+from tidegauge.model.language.staging.draft import Draft, being_staged, draft_of
+from tidegauge.model.language.values.containers import view
 
 #: The key of the layout in `mechanisms`. No parameter can request it, and no plugin can provide it.
 SELECTED: Final = "selected features"

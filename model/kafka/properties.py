@@ -13,7 +13,7 @@ from tidegauge.model.kafka.layout import layout, rules
 from tidegauge.model.kafka.situations import DIVERGENCE, LOSS
 from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Number, Truth, all_of, any_of, implies, invariant, reachable
-from tidegauge.model.language.internal.sizeless import all_pairs, listed
+from tidegauge.model.language.values.sizeless import all_pairs, listed
 
 
 def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:

@@ -1,14 +1,16 @@
 """The built-in rules of the full model, for a custom rule or a mechanism to call, with their types and conditions.
 
 A rule makes one decision, such as whom to elect. `tidegauge new NAME --rule FEATURE` writes a file that imports from
-here. See model/kafka/docs/mechanisms.md.
+here. See model/study/docs/mechanisms.md.
 """
 
 from tidegauge.model.kafka.conditions import follows, is_active, is_enough, is_true_leader, presumes_leadership
-from tidegauge.model.kafka.core.rules import Positions, Producer, always
 from tidegauge.model.kafka.epoch_cache import EpochCache, enter, enter_first_record, enter_record, nothing
-from tidegauge.model.kafka.extension.keywords import allow_calls, override_features
-from tidegauge.model.kafka.optional.clients.consumers import (
+from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.truncation.any_protocol import truncate_log
+from tidegauge.model.study.core.rules import Positions, Producer, always
+from tidegauge.model.study.extension.keywords import allow_calls, override_features
+from tidegauge.model.study.optional.clients.consumers import (
     epoch_of_position,
     every_epoch,
     from_cache,
@@ -21,8 +23,8 @@ from tidegauge.model.kafka.optional.clients.consumers import (
     with_current_epoch,
     with_position_epoch,
 )
-from tidegauge.model.kafka.optional.clients.ledger import acknowledge, see, see_and_acknowledge
-from tidegauge.model.kafka.optional.clients.retries import (
+from tidegauge.model.study.optional.clients.ledger import acknowledge, see, see_and_acknowledge
+from tidegauge.model.study.optional.clients.retries import (
     after_earlier_batches,
     any_sequence,
     at_once,
@@ -30,19 +32,19 @@ from tidegauge.model.kafka.optional.clients.retries import (
     zero_in_empty_log,
     zero_only,
 )
-from tidegauge.model.kafka.optional.storage.batches import if_log_is_empty
-from tidegauge.model.kafka.optional.storage.compaction import after_all_cleaned, after_cleaning, after_max_lag
-from tidegauge.model.kafka.optional.storage.log_start import the_given_start, up_to_high_watermark, up_to_log_end
-from tidegauge.model.kafka.optional.storage.remote_segments import (
+from tidegauge.model.study.optional.storage.batches import if_log_is_empty
+from tidegauge.model.study.optional.storage.compaction import after_all_cleaned, after_cleaning, after_max_lag
+from tidegauge.model.study.optional.storage.log_start import the_given_start, up_to_high_watermark, up_to_log_end
+from tidegauge.model.study.optional.storage.remote_segments import (
     first_remote_offset,
     is_in_lineage,
     is_wholly_in_lineage,
     of_any_lineage,
     within_own_epoch,
 )
-from tidegauge.model.kafka.optional.storage.tiered_storage import own_log_start
-from tidegauge.model.kafka.roles import failures, restarts
-from tidegauge.model.kafka.roles.controller import (
+from tidegauge.model.study.optional.storage.tiered_storage import own_log_start
+from tidegauge.model.study.roles import failures, restarts
+from tidegauge.model.study.roles.controller import (
     from_anywhere,
     from_eligible,
     from_isr,
@@ -50,7 +52,7 @@ from tidegauge.model.kafka.roles.controller import (
     from_longest_log,
     from_longest_log_of_all,
 )
-from tidegauge.model.kafka.roles.failures import (
+from tidegauge.model.study.roles.failures import (
     drop_beyond_end,
     exact_checkpoint,
     go_down,
@@ -60,18 +62,18 @@ from tidegauge.model.kafka.roles.failures import (
     rebuild_from_log,
     rebuild_skipping_epoch_zero,
 )
-from tidegauge.model.kafka.roles.fetch import fetch_unfenced, fetched, in_epoch_of
-from tidegauge.model.kafka.roles.follower import (
+from tidegauge.model.study.roles.fetch import fetch_unfenced, fetched, in_epoch_of
+from tidegauge.model.study.roles.follower import (
     truncation_in_epoch,
     truncation_not_older,
     truncation_unfenced,
 )
-from tidegauge.model.kafka.roles.isr_changes import (
+from tidegauge.model.study.roles.isr_changes import (
     at_fetched_epoch_start,
     at_high_watermark,
     at_start_of_leader_epoch,
 )
-from tidegauge.model.kafka.roles.leader import (
+from tidegauge.model.study.roles.leader import (
     by_leader,
     by_leader_epoch,
     by_position,
@@ -84,9 +86,7 @@ from tidegauge.model.kafka.roles.leader import (
     start_epoch,
     the_isr,
 )
-from tidegauge.model.kafka.roles.restarts import come_up
-from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State
-from tidegauge.model.kafka.truncation.any_protocol import truncate_log
+from tidegauge.model.study.roles.restarts import come_up
 
 __all__ = [
     "Epoch",

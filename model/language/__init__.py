@@ -35,15 +35,9 @@ Read on in `domains` (what variables range over), `staging` (how functions becom
 means).
 """
 
-from tidegauge.model.language.asking import enabled, quiet
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
+from tidegauge.model.language.enabledness import enabled, quiet
 from tidegauge.model.language.evaluate import apply, evaluate, step_text, successors
-from tidegauge.model.language.internal.composites import record
-from tidegauge.model.language.internal.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
-from tidegauge.model.language.internal.draft import require
-from tidegauge.model.language.internal.messages import Messages
-from tidegauge.model.language.internal.sets import SetValue, empty_set, full_set, subsets
-from tidegauge.model.language.internal.when import when
 from tidegauge.model.language.marks import (
     action,
     always_reachable,
@@ -54,13 +48,19 @@ from tidegauge.model.language.marks import (
     situation,
     terminal,
 )
+from tidegauge.model.language.messages.messages import Messages
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.quantifiers import all_of, any_of, count, first, implies, maximum, minimum, where
 from tidegauge.model.language.reductions import late, normaliser, renaming
 from tidegauge.model.language.rewriting import reset
 from tidegauge.model.language.runs import always_eventually, eventually_always, leads_to
 from tidegauge.model.language.scalars import Member, Number, Truth, none
-from tidegauge.model.language.staging import protocol
+from tidegauge.model.language.staging.draft import require
+from tidegauge.model.language.staging.functions import protocol
+from tidegauge.model.language.staging.when import when
+from tidegauge.model.language.values.composites import record
+from tidegauge.model.language.values.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
+from tidegauge.model.language.values.sets import SetValue, empty_set, full_set, subsets
 
 __all__ = [
     "Bool",

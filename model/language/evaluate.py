@@ -18,9 +18,9 @@ from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.calls.wording import format_call, name_step
 from tidegauge.model.language.domains import shown_outside
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.clashes import NO_CELL, REPLACED, STRAY, Misuse, Raised, error_text
 from tidegauge.model.language.plain.files import name_branch_statements
 from tidegauge.model.language.protocol import Protocol, State, Step, Update
+from tidegauge.model.language.staging.clashes import NO_CELL, REPLACED, STRAY, Misuse, Raised, error_text
 
 #: Values already known in one state, so that shared nodes are computed once.
 Memo: TypeAlias = dict[Expr, int]

@@ -11,14 +11,14 @@ from collections.abc import Iterator
 from typing import Any
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language import telling
+from tidegauge.model.language import callbacks
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
-from tidegauge.model.language.internal.arguments import node_domain, node_names, numbered_nodes
-from tidegauge.model.language.internal.messages import Messages
-from tidegauge.model.language.internal.trees import listing, show_value
+from tidegauge.model.language.messages.messages import Messages
 from tidegauge.model.language.protocol import Protocol, State
 from tidegauge.model.language.show import drawn_as_declared, shown_values
+from tidegauge.model.language.values.arguments import node_domain, node_names, numbered_nodes
+from tidegauge.model.language.values.trees import listing, show_value
 
 
 def drawn(protocol: Protocol, state: State) -> tuple[Lane, ...]:
@@ -28,7 +28,7 @@ def drawn(protocol: Protocol, state: State) -> tuple[Lane, ...]:
     try:
         return drawn_as_declared(protocol, state)
     except ModelError as error:
-        error_lane = Lane("draws_state", facts=(Fact("failed", telling.remark(error)),))
+        error_lane = Lane("draws_state", facts=(Fact("failed", callbacks.remark(error)),))
         return (*default_lanes(protocol, state), error_lane)
 
 

@@ -26,8 +26,8 @@ from zlib import crc32
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.source_location import LANGUAGE, is_client_file
 from tidegauge.model.language.ranges import Known, facts, span
+from tidegauge.model.language.staging.source_location import LANGUAGE, is_client_file
 
 _Call: TypeAlias = tuple[str, int, int]  # a file, a line, and a checksum that tells apart the calls on that line
 _Guard: TypeAlias = tuple[Expr, ...]  # the conditions that an action has required so far

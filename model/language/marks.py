@@ -16,11 +16,11 @@ from typing import Any, ClassVar, TypeAlias, overload
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language.calls.roles import DerivedAction
 from tidegauge.model.language.domains import Record
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.internal.typed import Struct, as_domain, is_struct
-from tidegauge.model.language.lacking import NoCondition
 from tidegauge.model.language.protocol import Describer, Fairness
 from tidegauge.model.language.sequence_diagram import StepDrawer
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.unsupported import NoCondition
+from tidegauge.model.language.values.typed import Struct, as_domain, is_struct
 
 Function: TypeAlias = Callable[..., Any]
 

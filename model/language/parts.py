@@ -25,9 +25,9 @@ from tidegauge.model.language.domains import (
 )
 from tidegauge.model.language.expr import TRUE, Expr, conjunction, read
 from tidegauge.model.language.formula import Formula
-from tidegauge.model.language.internal.messages import Kind
-from tidegauge.model.language.internal.subsets import Subsets
+from tidegauge.model.language.messages.messages import Kind
 from tidegauge.model.language.sequence_diagram import StepDrawer
+from tidegauge.model.language.values.subsets import Subsets
 
 State: TypeAlias = tuple[int, ...]
 

@@ -34,13 +34,9 @@ from tidegauge.model.language.domains import Sequence as SequenceDomain
 from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr, Op, disjunction, walk
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.messages import omit_default_arguments
-from tidegauge.model.language.internal.network import CutStep, Network
-from tidegauge.model.language.internal.records import Whereabouts
-from tidegauge.model.language.internal.recovery import Recovery
-from tidegauge.model.language.internal.step_invariants import StepInvariant
-from tidegauge.model.language.internal.subsets import Subsets
 from tidegauge.model.language.margins import Margins
+from tidegauge.model.language.messages.messages import omit_default_arguments
+from tidegauge.model.language.messages.network import CutStep, Network
 from tidegauge.model.language.parts import (
     Action,
     Cell,
@@ -57,7 +53,11 @@ from tidegauge.model.language.parts import (
     Step,
     Update,
 )
+from tidegauge.model.language.records import Whereabouts
+from tidegauge.model.language.recovery import Recovery
 from tidegauge.model.language.reductions import Declared
+from tidegauge.model.language.staging.step_invariants import StepInvariant
+from tidegauge.model.language.values.subsets import Subsets
 
 __all__ = [
     "NO_DEADLOCK",

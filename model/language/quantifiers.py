@@ -24,7 +24,12 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar, Set
 from tidegauge.model.language.formula import Binding, Formula, Shape
-from tidegauge.model.language.internal.composites import (
+from tidegauge.model.language.margins import compared
+from tidegauge.model.language.runs import Claim
+from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
+from tidegauge.model.language.staging.draft import note_choice, or_symbolic
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.values.composites import (
     ChoiceOfContainers,
     Composite,
     Value,
@@ -32,15 +37,10 @@ from tidegauge.model.language.internal.composites import (
     load,
     stray_members,
 )
-from tidegauge.model.language.internal.containers import copy_of, view
-from tidegauge.model.language.internal.draft import note_choice, or_symbolic
-from tidegauge.model.language.internal.methods import strict
-from tidegauge.model.language.internal.sets import combine_sets
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.internal.sources import Computed
-from tidegauge.model.language.margins import compared
-from tidegauge.model.language.runs import Claim
-from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
+from tidegauge.model.language.values.containers import copy_of, view
+from tidegauge.model.language.values.methods import strict
+from tidegauge.model.language.values.sets import combine_sets
+from tidegauge.model.language.values.sources import Computed
 
 # Tells `lift`, which converts a value to an expression, to expect an integer. The limits do not matter.
 _ANY_INTEGER = Range(0, 0)

@@ -38,9 +38,9 @@ from typing import Literal, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.revision import Revision
-from tidegauge.model.language.internal.source_location import definition, here
 from tidegauge.model.language.parts import Action, Cell, Predicate, Step
+from tidegauge.model.language.revision import Revision
+from tidegauge.model.language.staging.source_location import definition, here
 
 Body: TypeAlias = Callable[..., object]
 LateSteps: TypeAlias = Literal["skipped", "taken"]

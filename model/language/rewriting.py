@@ -20,13 +20,13 @@ from typing import Any
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Field, Key, Leaf, Length, Part, Path, Scalar, Slot
-from tidegauge.model.language.gaps import lowest
-from tidegauge.model.language.internal.composites import load
-from tidegauge.model.language.internal.containers import RecordValue
-from tidegauge.model.language.internal.defaults import refuse_reset_of_default
-from tidegauge.model.language.internal.draft import or_symbolic
+from tidegauge.model.language.missing_values import lowest
 from tidegauge.model.language.scalars import Number, number
 from tidegauge.model.language.shapes import leaves_of
+from tidegauge.model.language.staging.draft import or_symbolic
+from tidegauge.model.language.values.composites import load
+from tidegauge.model.language.values.containers import RecordValue
+from tidegauge.model.language.values.defaults import refuse_reset_of_default
 
 
 # With unknown bounds there are no leaves, and `@or_symbolic` switches to another implementation.

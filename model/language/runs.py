@@ -19,10 +19,10 @@ from typing import Any, ClassVar
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.formula import Formula
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.lacking import NoCondition, lacks
 from tidegauge.model.language.protocol import Course
 from tidegauge.model.language.scalars import as_truth
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.unsupported import NoCondition, lacks
 
 
 @dataclass(frozen=True, slots=True)

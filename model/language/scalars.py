@@ -28,11 +28,11 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, INT, Bool, Enum, Json, Option, Range, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.clashes import Clash, any_occurs
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.lacking import IN_PARENTHESES, lacks, no_condition
 from tidegauge.model.language.margins import compared
 from tidegauge.model.language.plain.files import USE_PLAIN, is_in_plain_file
+from tidegauge.model.language.staging.clashes import Clash, any_occurs
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.unsupported import IN_PARENTHESES, lacks, no_condition
 
 
 class Nothing:

@@ -18,7 +18,7 @@ from types import SimpleNamespace
 from typing import Any, TypeAlias, TypeVar, assert_never
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language import telling
+from tidegauge.model.language import callbacks
 from tidegauge.model.language.calls.roles import MessageRole, StepRole
 from tidegauge.model.language.calls.sentences import (
     describe_call_message,
@@ -41,9 +41,8 @@ from tidegauge.model.language.domains import (
 )
 from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.arguments import arguments_of, plain_value, without_keys
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER, Messages, networks
-from tidegauge.model.language.internal.traffic import (
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Messages, networks
+from tidegauge.model.language.messages.traffic import (
     Letter,
     actors,
     count_messages,
@@ -51,7 +50,10 @@ from tidegauge.model.language.internal.traffic import (
     parameters,
     traffic,
 )
-from tidegauge.model.language.internal.trees import (
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.values.arguments import arguments_of, plain_value, without_keys
+from tidegauge.model.language.values.trees import (
     Fields,
     ScalarForm,
     beside,
@@ -62,8 +64,6 @@ from tidegauge.model.language.internal.trees import (
     shown_message,
     tree_of,
 )
-from tidegauge.model.language.protocol import Protocol, State, Step
-from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 
 Answer = TypeVar("Answer")
 
@@ -235,7 +235,7 @@ def show_state(protocol: Protocol, state: State, *, _declared: bool = False) -> 
 def drawn_as_declared(protocol: Protocol, state: State) -> tuple[Lane, ...]:
     """What the protocol's own function draws. Raises `ModelError` for an error in it."""
     assert protocol.draws_state is not None
-    return telling.answer("draws_state", protocol.draws_state, telling.lanes, (snapshot(protocol, state),))
+    return callbacks.answer("draws_state", protocol.draws_state, callbacks.lanes, (snapshot(protocol, state),))
 
 
 # Steps and expressions
@@ -312,9 +312,9 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
         name = call.removesuffix("()")
         return (f"{subject} runs {name}." if subject else f"{name} happens.") + prompt_calls, edit_remarks
     try:
-        description = _run_callback(protocol, step, before, original_after, "describe", telling.text)
+        description = _run_callback(protocol, step, before, original_after, "describe", callbacks.text)
     except ModelError as error:
-        description = f"{name_step(protocol, step)} ({telling.remark(error)})"
+        description = f"{name_step(protocol, step)} ({callbacks.remark(error)})"
     return description + prompt_calls, edit_remarks
 
 
@@ -329,7 +329,7 @@ def _describe_crash_at_disk(protocol: Protocol, step: Step, before: State, after
         up = ("replicas", broker[0].domain.show(broker[1]), "up")
         running = tuple(1 if cell.path.names == up else code for cell, code in zip(protocol.cells, before, strict=True))
         with suppress(ModelError):
-            text = _run_callback(protocol, crash, running, after, "describe", telling.text)
+            text = _run_callback(protocol, crash, running, after, "describe", callbacks.text)
     return f"At await disk() in {name_written_step(protocol, step)}, {text.removesuffix('.')}."
 
 
@@ -348,7 +348,7 @@ def _run_callback(
     action = protocol.action_named[step.action]
     arguments = _callback_arguments(protocol, step, before)
     snapshots = (snapshot(protocol, before), snapshot(protocol, after))
-    return telling.answer(f"{role} of {action.name}", getattr(action, role), validate, snapshots, arguments)
+    return callbacks.answer(f"{role} of {action.name}", getattr(action, role), validate, snapshots, arguments)
 
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
@@ -368,7 +368,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
     participants = (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
-            elements = _run_callback(protocol, step, before, after, "draws", telling.steps_drawn)
+            elements = _run_callback(protocol, step, before, after, "draws", callbacks.steps_drawn)
             # An edited action has a `describe` only if it has inherited the original's callbacks.
             if has_original_effect or action.describe is None:
                 return (*calls, *elements)
@@ -378,7 +378,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
             )
         except ModelError as error:
             # The original's callback may well fail on a state that only the edit reaches, which is no user's error.
-            remark = f" ({telling.remark(error)})" if has_original_effect else ""
+            remark = f" ({callbacks.remark(error)})" if has_original_effect else ""
     return (*calls, Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark))
 
 
@@ -398,9 +398,9 @@ def want_tellable(protocol: Protocol) -> None:
     """
     state = protocol.initial[0]
     if protocol.draws_state is not None:
-        telling.want_callable("draws_state", protocol.draws_state, ("state",))
+        callbacks.want_callable("draws_state", protocol.draws_state, ("state",))
         # `rehearse` ignores the failures that may be due to this particular state.
-        telling.rehearse(lambda: drawn_as_declared(protocol, state))
+        callbacks.rehearse(lambda: drawn_as_declared(protocol, state))
     snapshots = (snapshot(protocol, state), snapshot(protocol, state))
     first_steps = {step.action: step for step in reversed(protocol.steps)}
     for action in protocol.actions:
@@ -410,11 +410,13 @@ def want_tellable(protocol: Protocol) -> None:
                     *without_keys(action, {parameter.name: parameter for parameter in action.parameters}),
                     *action._messages,
                 ]
-                telling.want_callable(f"{role} of {action.name}", function, ("before", "after"), names)
+                callbacks.want_callable(f"{role} of {action.name}", function, ("before", "after"), names)
                 if step := first_steps.get(action.name):
                     name = f"{role} of {action.name}"
                     arguments = _callback_arguments(protocol, step, state)
-                    telling.rehearse(partial(telling.answer, name, function, telling.anything, snapshots, arguments))
+                    callbacks.rehearse(
+                        partial(callbacks.answer, name, function, callbacks.anything, snapshots, arguments)
+                    )
 
 
 _INFIX = {

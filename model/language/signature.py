@@ -16,10 +16,10 @@ from functools import lru_cache
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language.domains import Scalar
-from tidegauge.model.language.internal.annotations import declared_by, flatten_parameters
-from tidegauge.model.language.internal.source_location import definition
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Parameter
+from tidegauge.model.language.staging.source_location import definition
+from tidegauge.model.language.values.annotations import declared_by, flatten_parameters
 
 
 def every_choice(parameters: tuple[Parameter, ...]) -> Iterator[tuple[int, ...]]:

@@ -18,6 +18,7 @@ from syrupy.assertion import SnapshotAssertion
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.cli import options
+from tidegauge.checker.core.trace.trace_file import trace_path
 from tidegauge.model.errors import nearest
 
 ENGINE = {"llvmlite", "networkx", "numpy", "rich.progress", "z3"}
@@ -72,7 +73,7 @@ def test_a_check_that_was_run_before_loads_next_to_nothing(tmp_path: Path) -> No
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True).stderr == "\n"
 
 
-TRACE = str(ROOT / "counterexamples" / "published-kip-279-WeakIsr.json")
+TRACE = str(trace_path("published-kip-279-WeakIsr"))
 MISTAKES = {
     "unknown command": ["chek"],
     "unknown option": ["check", "kip-320", "--replica", "3"],
@@ -237,7 +238,7 @@ def test_compare(snapshot: SnapshotAssertion) -> None:
 
 @pytest.mark.slow
 def test_compare_of_what_is_not_as_expected(snapshot: SnapshotAssertion) -> None:
-    text = (ROOT / "specs" / "published" / "kip-320.toml").read_text(encoding="utf-8")
+    text = (ROOT / "specs/study/published" / "kip-320.toml").read_text(encoding="utf-8")
     text = re.sub(r"(?s)\[bounds\].*", "", text) + (
         "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2\n[expect]\nWeakIsr = { violated = 3 }\n"
     )
@@ -264,7 +265,7 @@ def test_compare_wants_no_action_at_quick_bounds() -> None:
 
 
 def test_compare_refuses_two_of_one_name() -> None:
-    shipped = str(ROOT / "specs" / "published" / "kip-320.toml")
+    shipped = str(ROOT / "specs/study/published" / "kip-320.toml")
     ended = tidegauge("compare", "kip-320", shipped, *SMALL)
     assert (ended.code, ended.out) == (2, "")
     assert all(part in ended.err for part in ("two", "'published/kip-320'"))
@@ -283,7 +284,7 @@ def test_prove(snapshot: SnapshotAssertion) -> None:
 @pytest.mark.slow
 def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     """Without staging a hundred models for the names of their properties."""
-    monkeypatch.delattr("tidegauge.checker.kafka.spec.vocabulary.kafka")
+    monkeypatch.delattr("tidegauge.checker.study.spec.vocabulary.kafka")
     ended = tidegauge("list")
     assert ended.code == 0
     for name in ("published/kip-101", "published/kip-320", "published/truncate-to-high-watermark"):

@@ -18,7 +18,7 @@ from tidegauge.checker.commands.new.start import installed_from
 from tidegauge.checker.commands.testgen.design import Design
 from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 
 SPECS = ("our-rule.toml", "our-rule-broken.toml")
 OTHER_KINDS = ("--policy", "--protocol", "--rule=election", "--mechanism")

@@ -22,11 +22,11 @@ from source_tree import ROOT
 from tidegauge.checker.report.show import protocol_report
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.show.calls import runs_custom_code
-from tidegauge.model.kafka.extension.rejoining import _before
 from tidegauge.model.kafka.truncation.policy import FetchCheck, _inside
-from tidegauge.model.language.internal.conditional import only_if
-from tidegauge.model.language.internal.draft import Draft, drafts
 from tidegauge.model.language.signature import mechanisms_for
+from tidegauge.model.language.staging.conditional import only_if
+from tidegauge.model.language.staging.draft import Draft, drafts
+from tidegauge.model.study.extension.rejoining import _before
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -241,7 +241,7 @@ def test_an_invariant_of_the_proved_model_opens_with_its_statement_and_calls_its
     source = {ast.parse(each).body[0].name: each for _, each in of_proved_model(name)}
     assert next(iter(source)) == name.lower()
     statement = ast.get_docstring(ast.parse(source[name.lower()]).body[0])
-    manual = (ROOT / "model/kafka/docs/kafka-model.md").read_text(encoding="utf-8")
+    manual = (ROOT / "model/study/docs/kafka-model.md").read_text(encoding="utf-8")
     assert f"`{name}`: {re.split('[,.]', statement)[0].lower()}" in manual
     assert re.search(rf"[ (]{term}\(state", source[name.lower()])
     assert "state.deleted_records" in "".join(source.values())
@@ -305,4 +305,4 @@ def test_a_rule_that_is_an_object_or_a_method_is_named(rule, name):
 def test_a_handler_with_the_name_of_its_action_is_told_from_it():
     mechanism = 'def write(state):\n    pass\ndef install(model):\n    model.after("write", write)\n'
     files = re.findall(r"(?m)^    write\(.*# in (\S+)", shown_with(mechanism, "write"))
-    assert files == ["model/kafka/roles/leader.py", "m.py"]
+    assert files == ["model/study/roles/leader.py", "m.py"]

@@ -10,6 +10,7 @@ from schedule import conclusion, skip_later_searches
 from typed_edits import COMMITS, WRITES, action, after, field, redesign
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide.driver import prepare_conclusion
 from tidegauge.checker.decide.finish import finish_result
@@ -18,7 +19,6 @@ from tidegauge.checker.decide.methods.findings import bounded_verdicts, stuck_st
 from tidegauge.checker.decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.errors import SpecError

@@ -10,7 +10,7 @@ from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.text import text_of
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.failed_induction import explain_failed_step
 from tidegauge.checker.decide.methods.induction import prove_with_certificate
 from tidegauge.checker.decide.methods.sampling import make_sampler, sample_states
@@ -45,7 +45,7 @@ def test_a_width_search_whose_memory_was_freed_finds_the_same():
         assert ("_batches" in vars(inquiry.compute_once(make_sampler))) != is_scarce
         inquiry.clock.most_memory = None
         ran(inquiry, (sample_states, 300_000))
-        return inquiry.notes.sliced, [each.number for each in inquiry.trace_to(inquiry.violated_invariants[0]).steps]
+        return inquiry.notes.sampling, [each.number for each in inquiry.trace_to(inquiry.violated_invariants[0]).steps]
 
     assert found(True) == found(False)
 

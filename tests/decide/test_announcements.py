@@ -14,12 +14,12 @@ from typed_edits import JOINS, WRITES, project
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
 from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.checks.announcer import Announcer
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.checklist import Checklist
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.spec_variants import derive_spec
 from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.groups.announcer import Announcer
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.checklist import Checklist
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.spec_variants import derive_spec
 from tidegauge.checker.decide.methods import known_runs
 from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults
 from tidegauge.checker.kafka.restrictions import design

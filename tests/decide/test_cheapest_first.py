@@ -23,7 +23,7 @@ from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.heuristics.recovery.engine import RecoveryEngine
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.language import staging
+from tidegauge.model.language.staging import functions
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -151,7 +151,7 @@ def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
 @pytest.mark.slow
 def test_a_right_edit_compiles_no_search(monkeypatch):
     skip_later_searches(monkeypatch)
-    monkeypatch.delattr("tidegauge.checker.decide.groups.bounded.compiled")
+    monkeypatch.delattr("tidegauge.checker.decide.checks.bounded.compiled")
     assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
 
 
@@ -167,8 +167,8 @@ def test_the_advice_on_a_threshold_stages_only_its_action_even_if_that_has_no_st
     )
     spec = load_spec(typed_edits.project("small", edit))
     assert "propose_shrink" not in {each.action for each in spec.full_protocol().steps}
-    is_whole, stage_actions = [], staging._stage_actions
-    monkeypatch.setattr(staging, "_stage_actions", counted)
+    is_whole, stage_actions = [], functions._stage_actions
+    monkeypatch.setattr(functions, "_stage_actions", counted)
     assert out_of_reach(spec)["Durability"].bound == "replicas"
     assert is_whole.count(True) == 1  # with every bound raised
 

@@ -16,7 +16,7 @@ from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.decide.methods import action_coverage
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -16,8 +16,8 @@ from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.lemmas.restated import TERMS
 from tidegauge.model.language.symbolic.terms import FALSE

@@ -15,10 +15,11 @@ from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, LoweredRun
 from tidegauge.checker.core.result.outcome import InvariantOutcome
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.command import GATE
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.methods.findings.stuck_states import _search_lowered_clusters
 from tidegauge.checker.decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker.decide.outcome.lowered_runs import judge_lowered_runs
@@ -29,8 +30,7 @@ from tidegauge.checker.kafka.lowered import lower_for_requirements, lower_number
 from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, LoweredRun
-from tidegauge.checker.spec.internal.readings import choose_lowered_bounds, list_readings
+from tidegauge.checker.spec.lowered_bounds import choose_lowered_bounds, list_readings
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
 from tidegauge.model.internal.numbers import replace_numbers
 

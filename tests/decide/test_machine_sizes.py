@@ -20,9 +20,9 @@ from tidegauge.checker.core.prove.suggestion import Suggestion
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide import chosen_bounds as answer
 from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.machine import MachineCheck
 from tidegauge.checker.decide.command import CHECK, GATE
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.methods.failed_induction import explain_failed_step
 from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
 from tidegauge.checker.decide.methods.induction import prove_by_induction
@@ -36,8 +36,8 @@ from tidegauge.checker.kafka.machine.loading import symbolic
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.symbolic import protocol_for_induction, symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import protocol_for_induction, symbolic_form
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.internal.seen import snapshot
 

@@ -14,7 +14,7 @@ from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.suite.gate import load_all, run_gate
 from tidegauge.checker.decide import ahead
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods import sampling
 from tidegauge.checker.decide.methods.recovery import verify_cached_proof
 from tidegauge.checker.decide.methods.searches import search_large_model

@@ -10,6 +10,7 @@ from typed_edits import action, after, field
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.command import CHECK
 from tidegauge.checker.decide.finish import finish_result
@@ -24,7 +25,6 @@ from tidegauge.checker.kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.verdicts import describe_verdict
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

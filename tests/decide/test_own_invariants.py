@@ -5,9 +5,9 @@ from harsher_runs import check_as_command, load
 from schedule import skip_later_searches
 
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import COMPARED_REQUIREMENTS
+from tidegauge.checker.core.result.meaning import is_for_all_sizes, is_for_any_cluster
 from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.spec.internal.findings import COMPARED_REQUIREMENTS
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, is_for_any_cluster
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

@@ -11,17 +11,17 @@ from source_tree import ROOT
 from whole_documents import list_report
 
 from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.commands.overview.entries import STRONG, pinned_entries
 from tidegauge.checker.core.prove.induction import prove_inductive
-from tidegauge.checker.decide.groups.constants import find_largest_constant
+from tidegauge.checker.decide.checks.constants import find_largest_constant
 from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.kafka.bounds_table import LIVENESS
 from tidegauge.checker.kafka.machine.policies import convert_to_machine
 from tidegauge.checker.kafka.policy import POLICIES
-from tidegauge.checker.kafka.spec.policies import load_policy_spec, warn_of_ambiguous_name
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.study.overview.entries import STRONG, pinned_entries
+from tidegauge.checker.study.spec.policies import load_policy_spec, warn_of_ambiguous_name
 from tidegauge.model.errors import SpecError
 
 SCHEMA = json.loads((ROOT / "docs/result.schema.json").read_text(encoding="utf-8"))

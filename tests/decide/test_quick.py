@@ -18,7 +18,7 @@ from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.mutants import mutants_of
 from tidegauge.checker.core.trace import replay
-from tidegauge.checker.decide.groups import bounded as bounded_check
+from tidegauge.checker.decide.checks import bounded as bounded_check
 from tidegauge.checker.decide.methods import induction, sampling
 from tidegauge.checker.decide.methods.known_runs import replay_known_runs
 from tidegauge.checker.decide.methods.learning import LemmaLearning
@@ -26,7 +26,7 @@ from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.plans import budgets, conditions
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.traits import Traits
+from tidegauge.checker.spec.traits import Traits
 from tidegauge.model.errors import ExitCode, ModelFault
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 
@@ -165,7 +165,7 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
 def test_a_small_model_that_is_not_proved_is_searched_without_sampling(monkeypatch):
     with_budgets(monkeypatch, SHORT_SEARCH_STATES=5)
     outcome = check_protocol(tiny(TWO), QUICK)
-    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced) == (7, "search", None)
+    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sampling) == (7, "search", None)
 
 
 @pytest.mark.usefixtures("_sampled_at_once")

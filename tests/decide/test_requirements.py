@@ -10,13 +10,13 @@ from reports import gate_outcome
 from typed_edits import WRITES, after, project, redesign
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.decide.check import decided
+from tidegauge.checker.decide.checks.group import Group
 from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.decide.groups.group import Group
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

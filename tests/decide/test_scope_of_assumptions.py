@@ -16,11 +16,12 @@ from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.prove.symbolic import arbitrary
 from tidegauge.checker.core.result.account import Account
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.diagnostics import ClusterAssumption
+from tidegauge.checker.decide.checks.machine import MachineCheck
 from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.diagnostics import ClusterAssumption
-from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.methods.sizes.assumptions import AssumptionCheck
 from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.decide.plans.conclusion import FINDINGS
@@ -33,8 +34,7 @@ from tidegauge.checker.kafka.machine.originals.rules import RULES
 from tidegauge.checker.kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
 from tidegauge.model.language.protocol import Update

@@ -8,8 +8,8 @@ from typed_edits import NOTES, after, project
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE
-from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.checks.machine import MAX_SEARCHED_SIZE
+from tidegauge.checker.decide.checks.rows import Row
 from tidegauge.checker.decide.methods.findings import undone
 from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.options import Options

@@ -11,9 +11,9 @@ from typed_edits import COMMITS, action, field, project
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import Row
 from tidegauge.checker.decide.methods import guessing, induction, learning, sampling, searches, walks
 from tidegauge.checker.decide.methods.ruled_out import rule_out_smaller_bounds
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome

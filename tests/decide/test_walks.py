@@ -14,10 +14,10 @@ from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.commands.suite.verdict import judge_outcome
 from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.diagnostics import ClusterSearched
+from tidegauge.checker.decide.checks.machine import MachineCheck
 from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.diagnostics import ClusterSearched
-from tidegauge.checker.decide.groups.machine import MachineCheck
 from tidegauge.checker.decide.methods import guessing, induction, learning, sampling, searches
 from tidegauge.checker.decide.methods.sizes import all_sizes_proof, clusters
 from tidegauge.checker.decide.methods.walks import Walks, take_later_turn, take_turn

@@ -12,19 +12,19 @@ from tidegauge.checker.commands.export.mermaid import mermaid
 from tidegauge.checker.commands.export.state_graph import of_trace
 from tidegauge.checker.commands.web.view import view_of
 from tidegauge.checker.core.trace import WALK, replay
-from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.core.trace.trace_file import load, trace_path
 from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.explain.frames import lost_records, timeline_of_stored
 from tidegauge.checker.explain.other_rules import CrossReplay
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.model.kafka.bugs.fixes import FAULTS, FIXES
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
+from tidegauge.model.study.bugs.fixes import FAULTS, FIXES
 
 HEADLINE = "releases-kafka-4.3-NoAcknowledgedLoss"
 
 
 def stored(name):
-    return load(ROOT / "counterexamples" / f"{name}.json")
+    return load(trace_path(f"{name}"))
 
 
 @pytest.mark.parametrize(

@@ -76,7 +76,9 @@ def test_a_changed_rule_and_the_re_election_bug(base, features, expected):
     Path("rule.py").write_text(AT_LOG_END)
     Path("s.toml").write_text(f'title = "S"\nextends = "{base}"\nmechanisms = ["rule.py"]\n[features]\n{features}\n')
     spec = load_spec("s.toml")
-    stored = load_within(ROOT / "counterexamples/releases-kafka-4.4-NoAcknowledgedLoss.json", spec, spec.protocol())
+    stored = load_within(
+        ROOT / "counterexamples/study/releases/releases-kafka-4.4-NoAcknowledgedLoss.json", spec, spec.protocol()
+    )
     assert also_in_base(stored.trace, spec) == expected
 
 
@@ -102,7 +104,9 @@ def test_a_spec_that_changes_only_bounds_is_not_excused():
 def test_an_option_that_undoes_a_fix_is_not_excused():
     spec = load_spec("releases/kafka-4.4-fixed")
     spec = spec.changed({}, {name: load_spec("releases/kafka-4.4").all_features()[name] for name in spec.own_features})
-    stored = load_within(ROOT / "counterexamples/releases-kafka-4.4-NoAcknowledgedLoss.json", spec, spec.protocol())
+    stored = load_within(
+        ROOT / "counterexamples/study/releases/releases-kafka-4.4-NoAcknowledgedLoss.json", spec, spec.protocol()
+    )
     assert (spec.document.base, also_in_base(stored.trace, spec)) == ("releases/kafka-4.4", None)
 
 

@@ -8,9 +8,8 @@ import pytest
 from pictures import climbing, truncated
 from toy_traces import falling, shortest
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder
 from tidegauge.checker.core.trace import Trace, replay
-from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.core.trace.trace_file import load, trace_path
 from tidegauge.checker.explain.frames import key_step, lost_records, timeline_of
 from tidegauge.checker.explain.record_history import Copy, record_history
 from tidegauge.checker.explain.turning_point import TurningPoint, turning_point
@@ -110,7 +109,7 @@ def test_a_real_one() -> None:
 
 
 def test_a_turning_point_is_reported_unless_it_is_the_last_step() -> None:
-    early, last = slope(), load(counterexamples_folder() / "brokers-kip-841-broken-IsrIsRunning.json").trace
+    early, last = slope(), load(trace_path("brokers-kip-841-broken-IsrIsRunning")).trace
     assert key_step(early, timeline_of(early, ""))[0] == 1
     assert turning_point(last) == TurningPoint(len(last.steps), True)
     assert key_step(last, timeline_of(last, "")) == (None, "")
@@ -120,7 +119,7 @@ def test_a_turning_point_is_reported_unless_it_is_the_last_step() -> None:
     "spec", ["kraft-last-known-leader-broken", "kraft-replaced-replica-leads-broken", "brokers-acks-1"]
 )
 def test_the_history_of_a_lost_record_agrees_with_the_states(spec: str) -> None:
-    trace = load(counterexamples_folder() / f"{spec}-NoAcknowledgedLoss.json").trace
+    trace = load(trace_path(f"{spec}-NoAcknowledgedLoss")).trace
     (history,) = lost_records(timeline_of(trace, ""))
     assert (history.status, key_step(trace, timeline_of(trace, ""))[0]) == ("acknowledged", history.step)
     for step, state in enumerate(to_json(trace.protocol, each) for each in trace.states):

@@ -42,7 +42,7 @@ def test_a_project_of_an_earlier_new_rule_keeps_its_protocol(projects, spec):
         (f"from {KAFKA}.broker import crash as ours", f"from {KAFKA}.rules import flushing_crash as ours"),
         (
             f"from {KAFKA}.core.state import Quorum, is_active",
-            f"from {KAFKA}.core.state import Quorum\nfrom {KAFKA}.rules import is_active",
+            f"from {KAFKA}.state import Quorum\nfrom {KAFKA}.rules import is_active",
         ),
         (f"def f():\n    from {KAFKA}.state import State", f"def f():\n    from {KAFKA}.rules import State"),
     ],
@@ -65,7 +65,7 @@ def test_any_other_import_stays(text):
 @pytest.mark.parametrize(
     ("module", "name", "step"),
     [
-        ("mechanisms.log_start", "expire", f"from {KAFKA}.optional.storage.log_start import expire"),
+        ("mechanisms.log_start", "expire", "from tidegauge.model.study.optional.storage.log_start import expire"),
         ("core.leader", "write", 'model.get("write")'),
         ("core.leader", "draw_write", "your own file"),
     ],

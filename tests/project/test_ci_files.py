@@ -347,7 +347,7 @@ def test_the_hook(runner: Runner) -> None:
     assert (hook["language"], hook["pass_filenames"], hook["require_serial"]) == ("python", False, True)
     ended = runner.run(BASH, shlex.join([*shlex.split(hook["entry"]), *hook["args"]]), {})
     assert (ended.returncode, runner.arguments) == (0, ["gate", "specs"])
-    changed = ("specs/lock.toml", "specs/brokers/mine.toml", "specs/policy.py", "src/policy.py", "pyproject.toml")
+    changed = ("specs/lock.toml", "specs/study/brokers/mine.toml", "specs/policy.py", "src/policy.py", "pyproject.toml")
     assert [name for name in changed if re.search(hook["files"], name)] == list(changed[:3])
 
 

@@ -19,7 +19,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.spec.show.variables import list_variables
-from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.study.protocol import assemble
 
 DOCS: Final = ROOT / "docs"
 CITED_PAGE: Final = re.compile(rb"(?<![\w/])(?:model/kafka/)?docs/[\w./-]+\.(?:md|json|svg)(?:#[\w-]+)?")
@@ -111,7 +111,7 @@ def test_the_pages_that_other_files_name_exist() -> None:
 
 def test_no_message_or_spec_cites_a_page_which_the_wheel_lacks() -> None:
     texts = [
-        path.read_text(encoding="utf-8") for path in (*ROOT.glob("specs/*/*.toml"), *ROOT.glob("checker/**/*.txt"))
+        path.read_text(encoding="utf-8") for path in (*ROOT.glob("specs/**/*.toml"), *ROOT.glob("checker/**/*.txt"))
     ]
     for path in (*ROOT.glob("model/**/*.py"), *ROOT.glob("checker/**/*.py")):
         if "docs/" in (source := path.read_text(encoding="utf-8")):

@@ -24,7 +24,7 @@ from tidegauge.checker.cli.application import application
 
 PAGES: Final = sorted(
     path
-    for pattern in ("*.md", "docs/**/*.md", "model/kafka/docs/*.md", "specs/**/*.md", "counterexamples/*.md")
+    for pattern in ("*.md", "docs/**/*.md", "model/study/docs/*.md", "specs/**/*.md", "counterexamples/*.md")
     for path in ROOT.glob(pattern)
 )
 WIDTH: Final = 100

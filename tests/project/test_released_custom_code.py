@@ -7,9 +7,9 @@ from source_tree import ROOT
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka, truncate_log
-from tidegauge.model.kafka.protocol import variables
 from tidegauge.model.kafka.state import domains
 from tidegauge.model.language import Bool, Map, Range, Record, action, protocol
+from tidegauge.model.study.protocol import variables
 
 MECHANISMS = ROOT / "tests/data/releases/2d996a79/mechanisms"
 FLUSHING = {"flush": "before-it-counts"}

@@ -16,13 +16,13 @@ from whole_documents import load_differences
 
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.verdict import Stopped
-from tidegauge.checker.commands.overview import checks
 from tidegauge.checker.commands.suite.judgement import require_expectations
 from tidegauge.checker.core.result.outcome import unfinished
 from tidegauge.checker.core.trace.trace_file import load, read_document, render, trace_path
-from tidegauge.checker.operations.conform import run_files
-from tidegauge.checker.operations.conform.difference_file import difference_document
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.study.operations.conform import run_files
+from tidegauge.checker.study.operations.conform.difference_file import difference_document
+from tidegauge.checker.study.overview import checks
 from tidegauge.model.language.evaluate import step_text
 
 FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a", "2b5f52e4"

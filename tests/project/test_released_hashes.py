@@ -12,7 +12,7 @@ from source_tree import ROOT
 from tidegauge.checker.base.cache import key_of
 from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 
 RECORDS = ROOT / "tests/data/releases"

@@ -10,9 +10,9 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.kafka.extension.assembly import Model
 from tidegauge.model.kafka.hooks import HOOKS
-from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.study.extension.assembly import Model
+from tidegauge.model.study.protocol import assemble
 
 RECORDS = ROOT / "tests/data/releases"
 METHODS = {

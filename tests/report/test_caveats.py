@@ -11,12 +11,12 @@ from unjudged import check
 
 from tidegauge.checker.base.text import text_of
 from tidegauge.checker.commands.suite.verdict import judge_design
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Placement
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import PROOF
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.headline import write_headline
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Placement
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

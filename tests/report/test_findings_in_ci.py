@@ -8,10 +8,10 @@ import typed_edits
 from gate_specs import annotations_of, gate, line_of, sarif_of, written
 
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.report.annotations import github_annotations
 from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.report.junit import junit
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -12,9 +12,9 @@ from unjudged import check
 
 from tidegauge.checker.commands.suite.gated import Gate
 from tidegauge.checker.core.prove import sat, smt
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
 from tidegauge.checker.kafka.restrictions import steps
-from tidegauge.checker.kafka.spec.source import KafkaSource
 from tidegauge.checker.report.check import describe_check
 from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.report.gate_pages.page import write_summary
@@ -22,8 +22,8 @@ from tidegauge.checker.report.gate_pages.review import build_reviews
 from tidegauge.checker.report.layouts.terminal import lay_out
 from tidegauge.checker.report.result import result_document
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.checker.study.spec.source import KafkaSource
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -9,10 +9,10 @@ from command_line import VIOLATES, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.base.text import text_of
+from tidegauge.checker.core.result.meaning import gloss
 from tidegauge.checker.core.trace.trace_file import load
 from tidegauge.checker.explain.trace_text import counterexample_lines
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.meaning import gloss
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

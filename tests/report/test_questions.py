@@ -3,10 +3,10 @@
 import pytest
 
 from tidegauge.checker.core.result.difference import BLOCKS, Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.requirements import RequirementRow, Status
 from tidegauge.checker.report.gate_pages.questions import _answer_question
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
 
 DELAY = Difference("propose_expansion", BLOCKS, delays_recovery=True, guard_text="`require(is_ready)`")
 

@@ -12,6 +12,7 @@ from tidegauge.checker.base.text import text_of
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.commands.suite.gated import Gate
 from tidegauge.checker.core.result.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.core.result.findings import attach_declarations
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome, Proviso, unfinished
 from tidegauge.checker.report.annotations import github_annotations
@@ -21,7 +22,6 @@ from tidegauge.checker.report.gate import gate_document
 from tidegauge.checker.report.layouts.terminal import lay_out
 from tidegauge.checker.report.sarif import sarif
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -19,11 +19,12 @@ from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopp
 from tidegauge.checker.cli.emit import TraceFolder
 from tidegauge.checker.commands.suite.gate import load_all, run_gate
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.search.exhaustive import compiled
-from tidegauge.checker.decide.groups.checklist import Checklist
+from tidegauge.checker.decide.checks.checklist import Checklist
 from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.explain.cause import cause_of
@@ -34,7 +35,6 @@ from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.report.gate_pages.content import Entry, entries, heading
 from tidegauge.checker.report.gate_pages.page import gate_pages
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import find_specs
 
 HERE = Repository("/")

@@ -14,10 +14,10 @@ from markdown_it import MarkdownIt
 
 from tidegauge.checker.base.cache import version_of
 from tidegauge.checker.cli import emit
+from tidegauge.checker.core.result.finding_kinds import Requirement
 from tidegauge.checker.core.result.requirements import RequirementRow, Status
 from tidegauge.checker.report.gate_pages.questions import describe_scope
 from tidegauge.checker.report.layouts.markdown import escaped
-from tidegauge.checker.spec.internal.findings import Requirement
 from tidegauge.model.errors import OutputError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -24,12 +24,12 @@ from tidegauge.checker.commands.analysis.diff import Difference
 from tidegauge.checker.commands.analysis.mutation import run_mutants
 from tidegauge.checker.commands.suite.gate import load_all, run_gate
 from tidegauge.checker.commands.suite.update import rewritten
+from tidegauge.checker.core.result.finding_kinds import Finding
 from tidegauge.checker.core.result.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Expectation, load_spec
-from tidegauge.checker.spec.internal.findings import Finding
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 

@@ -12,7 +12,7 @@ from typed_edits import project
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.core.trace.compact import parse_step
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.one_state import stage_for_state
+from tidegauge.checker.spec.one_state import stage_for_state
 from tidegauge.checker.spec.query import REACH, Query
 from tidegauge.checker.spec.toml_file import load_document
 from tidegauge.model.errors import UsageError

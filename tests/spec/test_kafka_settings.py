@@ -5,10 +5,10 @@ import shlex
 import pytest
 from command_line import elsewhere, tidegauge
 
-from tidegauge.checker.operations.assess.settings import SCENARIOS, Durability, released_spec
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.study.operations.assess.settings import SCENARIOS, Durability, released_spec
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka.releases import RELEASES
+from tidegauge.model.study.releases import RELEASES
 
 UNCLEAN = "unclean.leader.election.enable"
 ELR = "eligible.leader.replicas.version"

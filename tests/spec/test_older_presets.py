@@ -10,15 +10,15 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from unjudged import check
 
-from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.core.trace.trace_file import load, trace_path
 from tidegauge.checker.decide.choose_plan import resolve_method
 from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.traits import OLDER_RULES
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.checker.spec.traits import OLDER_RULES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.model.errors import TidegaugeError
 
@@ -228,7 +228,7 @@ def test_a_stored_trace_opens_on_its_rules_and_says_so():
     name = f"releases-kafka-4.3-{LOSS}.json"
     with tarfile.open(ROOT / "tests/data/releases/4490167/files.tar.xz") as archive:
         Path(name).write_bytes(archive.extractfile(f"counterexamples/{name}").read())
-    older, today = load(Path(name)).spec, load(ROOT / "counterexamples" / name).spec
+    older, today = load(Path(name)).spec, load(trace_path(Path(name).stem)).spec
     assert (messages_of(older), older.notes) == (set(), OLDER_RULES)
     assert (messages_of(today), today.notes) == ({SEPARATE, LATE}, load_spec(PRESET).notes)
     assert tidegauge("replay", name, "--spec", PRESET).code == 0

@@ -13,13 +13,13 @@ from tidegauge.checker.commands.tla.export import export_tla
 from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.checker.spec.wording import merges_text, weakened_text
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import Bounds, kafka
-from tidegauge.model.kafka.releases import release
+from tidegauge.model.study.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -15,9 +15,9 @@ from tidegauge.checker.base import shipped_files as data
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import standing_specs
-from tidegauge.checker.kafka.spec.size import estimate
 from tidegauge.checker.spec import Expectation, ExpectedCounts, Spec, load_shipped, load_spec, spec_for_trace
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS
+from tidegauge.checker.study.spec.size import estimate
 from tidegauge.model.errors import SourceLocation, SpecError, TidegaugeError, TraceError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 
@@ -87,7 +87,7 @@ def test_an_expectation_speaks() -> None:
 
 
 def test_a_shipped_spec_has_several_names() -> None:
-    by_path = load_spec(data.specs_folder() / "published" / "kip-320.toml")
+    by_path = load_spec(data.specs_folder() / "study/published" / "kip-320.toml")
     assert by_path.name == "published/kip-320"
     assert by_path == load_spec("kip-320") == load_spec("published/kip-320")
 
@@ -403,7 +403,7 @@ def test_five_replicas_are_not_too_many(replicas: int) -> None:
 
 
 def test_huge_bounds_are_refused_before_anything_is_made(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("tidegauge.checker.kafka.spec.source.kafka", lambda *_: pytest.fail("the protocol was staged"))
+    monkeypatch.setattr("tidegauge.checker.study.spec.source.kafka", lambda *_: pytest.fail("the protocol was staged"))
     spec = load_spec("kip-320").changed(bounds={"replicas": 50, "epochs": 900})
     with pytest.raises(UsageError) as caught:
         spec.protocol()

@@ -13,8 +13,8 @@ from source_tree import ROOT
 from spec_files import BEGUN, MISTAKES, bounds_of, broken, written
 
 from tidegauge.checker.base import shipped_files as data
-from tidegauge.checker.kafka.spec.schema import render
 from tidegauge.checker.spec import Expectation, load_spec
+from tidegauge.checker.study.spec.schema import render
 from tidegauge.model.kafka import Bounds
 
 SCHEMA_FILE = ROOT / "docs" / "spec.schema.json"
@@ -31,7 +31,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 @pytest.mark.required
 def test_the_schema_in_the_documentation_is_todays() -> None:
     assert SCHEMA_FILE.read_text(encoding="utf-8") == render(), (
-        "python -m tidegauge.checker.kafka.spec.schema > docs/spec.schema.json"
+        "python -m tidegauge.checker.study.spec.schema > docs/spec.schema.json"
     )
 
 
@@ -62,7 +62,7 @@ def test_the_schema_finds_what_loading_refuses(mistake: str) -> None:
 
 def test_the_format_in_the_manual_loads() -> None:
     readme = (ROOT / "docs" / "reference.md").read_text(encoding="utf-8")
-    full_model = (ROOT / "model/kafka/docs/specs.md").read_text(encoding="utf-8")
+    full_model = (ROOT / "model/study/docs/specs.md").read_text(encoding="utf-8")
     example, initial = re.findall(r"```toml\n(.*?)```", readme + full_model, re.DOTALL)
     spec = load_spec(written(example))
     assert (spec.expect["WeakIsr"], bounds_of(spec.at_quick_bounds())) == (Expectation(13), Bounds(epochs=2))

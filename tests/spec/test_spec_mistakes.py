@@ -121,7 +121,7 @@ def test_a_number_that_python_will_not_print() -> None:
 
 # Mutants: whatever happens to a file, it loads or it is refused in one sentence
 
-SOURCES = [BASE, (ROOT / "specs" / "published" / "kip-279.toml").read_text(encoding="utf-8")]
+SOURCES = [BASE, (ROOT / "specs/study/published" / "kip-279.toml").read_text(encoding="utf-8")]
 OTHER_VALUES = ("1", "-1", "0.5", "nan", "true", '"x"', "[]", "[[1]]", "{}", "{ x = 1 }", "1979-05-27", "0x" + "f" * 40)
 SCHEMA = jsonschema.Draft202012Validator(json.loads((ROOT / "docs" / "spec.schema.json").read_text(encoding="utf-8")))
 

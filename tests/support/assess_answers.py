@@ -3,7 +3,7 @@
 from types import SimpleNamespace
 
 from tidegauge.checker.base.verdict import Verdict
-from tidegauge.checker.operations.assess.decide import Answer, Decider
+from tidegauge.checker.study.operations.assess.decide import Answer, Decider
 
 
 def stand_in(monkeypatch):

@@ -9,8 +9,8 @@ from pathlib import Path
 import kafka_files
 from kafka_files import log, metadata, write_broker
 
-from tidegauge.checker.operations.disk.diagnosis import Findings, Question, diagnose
-from tidegauge.checker.operations.disk.metadata_records import Kind
+from tidegauge.checker.study.operations.disk.diagnosis import Findings, Question, diagnose
+from tidegauge.checker.study.operations.disk.metadata_records import Kind
 
 LAST_KNOWN, DIVERGED = "stopped/last-known-leader", "stopped/diverged"
 TWO = (1, 2)

@@ -34,7 +34,7 @@ MODULES: Final = (
 )
 PAGE_MODULES: Final = {
     "docs/names.md": ("tidegauge.model.plain", "tidegauge.model.kafka.argument"),
-    "model/kafka/docs/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
+    "model/study/docs/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
 }
 #: Public names that get no entry, after the sentence that sends the reader elsewhere. Links start at `ROOT`.
 WITHOUT_ENTRY: Final = {

@@ -11,18 +11,18 @@ from pages import with_sources
 from source_tree import ROOT
 
 from tidegauge.checker.base.citations import NAME as SOURCE
-from tidegauge.checker.kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker.spec import load_shipped
+from tidegauge.checker.study.spec.vocabulary import SMALLEST
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
-from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES
+from tidegauge.model.study.releases import RE_ELECTION, RELEASES
 
 PAGES = (
     "docs/commands.md",
     "docs/names.md",
-    "model/kafka/docs/names.md",
-    "model/kafka/docs/kafka-model.md",
-    "model/kafka/docs/features.md",
+    "model/study/docs/names.md",
+    "model/study/docs/kafka-model.md",
+    "model/study/docs/features.md",
     "docs/operating/losses.md",
     "specs/README.md",
     "counterexamples/losses.md",
@@ -205,7 +205,7 @@ def known_bugs():
     for spec in load_shipped(is_trusted=True):
         if not spec.name.endswith("-broken") or spec.name.startswith("slow/"):
             continue
-        written = tomllib.loads((ROOT / f"specs/{spec.name}.toml").read_text(encoding="utf-8"))["features"]
+        written = tomllib.loads((spec.path).read_text(encoding="utf-8"))["features"]
         rules = [f"{name}={rule}" for name, rule in written.items()]
         if set(rules) & set(MUTATIONS) and "KAFKA-" not in spec.source:
             continue
@@ -240,11 +240,11 @@ OTHER_FAULTS = {
         `compacted-epoch` | divergence | a leader that fetched a compacted log | model | no
         Missed tombstone | a deleted key stays | a replica lags beyond `delete.retention.ms` | model | no
         `missed-truncation` | a consumer misses a loss | an unclean election | cluster | no""",
-    "../../model/kafka/docs/kafka-model.md#storage": """
+    "../../model/study/docs/kafka-model.md#storage": """
         `trimmed-epoch-in-batch` | a stuck follower | a deletion and a diverged batch | model | none of its own
         Rebuilt follower | divergence | tiering, three replicas, min ISR 1 and a deposed leader | model | no
         Missed DeleteRecords | an unreadable offset | tiering, and a new leader that missed it | model | no""",
-    "../../model/kafka/docs/kafka-model.md#clients": """
+    "../../model/study/docs/kafka-model.md#clients": """
         Stale validation | a new consumer rewinds | a deposed leader | model | no
         Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
     "../full-model/kafka-proofs.md#hidden-records": """
@@ -303,7 +303,7 @@ def pictures():
     """The files that counterexamples/README.md shows, each with what it should contain."""
     folder = ROOT / "counterexamples"
     export = ("--format", "svg", "-o", "-")
-    return {folder / f"pictures/{name}.svg": printed("export", f"{folder / name}.json", *export) for name in PICTURED}
+    return {folder / f"pictures/{name}.svg": printed("export", name, *export) for name in PICTURED}
 
 
 MAKERS = (

@@ -21,9 +21,9 @@ from unjudged import check_protocol
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
-from tidegauge.model.kafka.extension.order import FEATURE_ORDER, PROPERTY_ORDER
-from tidegauge.model.kafka.staging.build import assemble, marked
 from tidegauge.model.language.marks import Role
+from tidegauge.model.study.extension.order import FEATURE_ORDER, PROPERTY_ORDER
+from tidegauge.model.study.staging.build import assemble, marked
 
 Change: TypeAlias = tuple[str, str]
 Names: TypeAlias = tuple[str, str, str]

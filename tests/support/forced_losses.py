@@ -15,11 +15,11 @@ import pytest
 from lab_traces import ACKS_1, LAST_KNOWN, LAST_STANDING, RE_ELECTION, REPLACED, TRIMMED_LOSS, UNCLEAN, shipped
 from source_tree import ROOT
 
-from tidegauge.checker.operations.disk.diagnosis import Question, diagnose
-from tidegauge.checker.operations.disk.judgements import UNCONFIRMED
-from tidegauge.checker.operations.disk.settings import StaticConfig
-from tidegauge.checker.operations.lab.plan import plan_for
-from tidegauge.checker.operations.lab.run import run_plan
+from tidegauge.checker.study.operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker.study.operations.disk.judgements import UNCONFIRMED
+from tidegauge.checker.study.operations.disk.settings import StaticConfig
+from tidegauge.checker.study.operations.lab.plan import plan_for
+from tidegauge.checker.study.operations.lab.run import run_plan
 
 ARCHIVE = ROOT / "tests/data/disk/forced-losses.tar.xz"
 #: The trace and the Kafka version of each loss.

@@ -1,4 +1,4 @@
-"""Writes Kafka's files as brokers do: the other direction of `tidegauge.checker.operations.disk`, for tests of it."""
+"""Writes Kafka's files as brokers do: the other direction of `tidegauge disk`, for tests of it."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from typing import Any
 
 import crc32c
 
-from tidegauge.checker.operations.disk.batches import HEADER, Batch, Record
-from tidegauge.checker.operations.disk.metadata_records import FIELDS, Kind
+from tidegauge.checker.study.operations.disk.batches import HEADER, Batch, Record
+from tidegauge.checker.study.operations.disk.metadata_records import FIELDS, Kind
 
 TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAA"
 

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker.operations.conform.fixes import output, patches, sources
-from tidegauge.checker.operations.conform.jars import DEFAULT, kafka_jars
+from tidegauge.checker.study.operations.conform.fixes import output, patches, sources
+from tidegauge.checker.study.operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.model.errors import MissingError
 
 

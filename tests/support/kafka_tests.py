@@ -9,7 +9,7 @@ import subprocess
 from pathlib import Path
 from xml.etree import ElementTree
 
-from tidegauge.checker.operations.conform.fixes import patches, sources
+from tidegauge.checker.study.operations.conform.fixes import patches, sources
 
 
 def libraries(jars):

@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker.operations.assess.groups import grouped, overrides_of
-from tidegauge.checker.operations.assess.inputs import read_inputs
-from tidegauge.checker.operations.assess.settings import Durability
-from tidegauge.checker.operations.assess.version import note_other_versions, stated_version
+from tidegauge.checker.study.operations.assess.groups import grouped, overrides_of
+from tidegauge.checker.study.operations.assess.inputs import read_inputs
+from tidegauge.checker.study.operations.assess.settings import Durability
+from tidegauge.checker.study.operations.assess.version import note_other_versions, stated_version
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka.releases import release
+from tidegauge.model.study.releases import release
 
 SECRET = "hunter2"
 USUAL = Durability(3, 2, "all", unclean=False, flushes=False, elr=True)

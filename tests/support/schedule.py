@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.processes import WorkResult
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.group import Group
+from tidegauge.checker.decide.checks.rows import Row
 from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.group import Group
-from tidegauge.checker.decide.groups.rows import Row
 from tidegauge.checker.decide.methods.findings import dismissals, stuck_states, undone, unstable
 from tidegauge.checker.decide.methods.sizes.clusters import search_other_clusters
 from tidegauge.checker.decide.plans import budgets

@@ -16,8 +16,8 @@ from tidegauge.model.language.symbolic import Form, bound
 ERROR = "a model error"
 #: Statements that do not fit on one line.
 _HELPERS = """
-from tidegauge.model.language.internal.conditional import only_if
-from tidegauge.model.language.internal.sizeless import in_turn
+from tidegauge.model.language.staging.conditional import only_if
+from tidegauge.model.language.values.sizeless import in_turn
 def for_each(keys, do):
     for key in in_turn(keys):
         do(key)

@@ -7,7 +7,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.methods.recovery import sample_for_stuck_state
 from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.checker.kafka.machine.originals.stamps import STAMPED

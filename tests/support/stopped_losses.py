@@ -12,10 +12,10 @@ from pathlib import Path
 from forced_losses import UNUSED, pack
 from source_tree import ROOT
 
-from tidegauge.checker.operations.disk.batches import batches
-from tidegauge.checker.operations.lab.run import open_cluster
-from tidegauge.checker.operations.lab.scenarios import ABANDONED_FUTURE_LOG, DISABLED_ELR, scenario_plan
-from tidegauge.checker.operations.lab.settings import TOPIC
+from tidegauge.checker.study.operations.disk.batches import batches
+from tidegauge.checker.study.operations.lab.run import open_cluster
+from tidegauge.checker.study.operations.lab.scenarios import ABANDONED_FUTURE_LOG, DISABLED_ELR, scenario_plan
+from tidegauge.checker.study.operations.lab.settings import TOPIC
 
 ARCHIVE = ROOT / "tests/data/disk/stopped-losses.tar.xz"
 STAGES = {

@@ -4,8 +4,8 @@ import operator
 from itertools import product
 
 from tidegauge.model.language.domains import Map, Record, Sequence, Set
-from tidegauge.model.language.internal.subsets import Subsets
 from tidegauge.model.language.symbolic import BINDERS, Op, term_of
+from tidegauge.model.language.values.subsets import Subsets
 
 PLAIN = {
     Op.NOT: operator.not_,

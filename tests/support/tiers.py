@@ -43,7 +43,7 @@ CORE = (
     # The small machine
     "kafka/machine/test_machine_end_to_end.py",
     # What is pinned: TLC's counts, layers, types, released hashes
-    "model/kafka/test_published_tlc.py",
+    "study/model/test_published_tlc.py",
     "project/test_architecture.py",
     "project/test_public_api.py",
     "project/test_released_hashes.py",
@@ -52,7 +52,7 @@ CORE = (
 #: The marks of tests that need an outside program, each of which has a target of its name.
 PROGRAMS = ("kafka", "cluster", "peers")
 TARGETS = ("core", "slow", "tools", "fixes", *PROGRAMS)
-_FIXES = "operations/conform/test_conform_fixes_upstream.py"
+_FIXES = "study/operations/conform/test_conform_fixes_upstream.py"
 
 
 def leave_out_of_ci(values):
@@ -88,7 +88,7 @@ def _choose_target(file, program, runs_always):
         return "fixes"
     if program:
         return program
-    if file.startswith("operations/"):
+    if file.startswith("study/operations/"):
         return "tools"
     if file.startswith(CORE) and runs_always:
         return "core"

@@ -19,8 +19,8 @@ import pytest
 from tidegauge.model import language
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
-from tidegauge.model.language.internal.composites import load
 from tidegauge.model.language.shapes import leaves_of
+from tidegauge.model.language.values.composites import load
 
 _LINE = re.compile(r"(\w+) *([\w ]*?)(?:\((.*?)\))?(?: \[(.*)\])?: (?![^()]*\):)(.*)")
 _STEPS = ("action", "initial", "normaliser", "renaming")

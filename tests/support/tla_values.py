@@ -7,7 +7,7 @@ from symbolic_values import Meaning
 
 from tidegauge.checker.commands.tla.helpers import CALL, EXCEPT, OLD, rebuild_term
 from tidegauge.checker.commands.tla.module import Module
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language.marks import Role
 from tidegauge.model.language.symbolic import Action, Case, Op
 from tidegauge.model.language.symbolic.staging import variable_of

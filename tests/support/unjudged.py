@@ -2,8 +2,8 @@
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.decide.check import decide_exactly
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.command import EXACT
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
 from tidegauge.checker.decide.stated_bounds import run_bounded_plan
 from tidegauge.checker.options import DEFAULTS
 

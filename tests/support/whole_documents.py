@@ -1,9 +1,9 @@
 """Gives tests in one piece what the commands read or write in parts."""
 
 from tidegauge.checker.core.trace.trace_file import read_document
-from tidegauge.checker.operations.conform import difference_file
-from tidegauge.checker.operations.disk.report_document import streamed_disk_document
 from tidegauge.checker.report import list_specs
+from tidegauge.checker.study.operations.conform import difference_file
+from tidegauge.checker.study.operations.disk.report_document import streamed_disk_document
 
 
 def list_report(specs, width, *, is_summary=False):

@@ -23,7 +23,7 @@ from tidegauge.checker.core.search.exhaustive import Prepared, prepare
 from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.keys import MECHANISMS
+from tidegauge.checker.spec.keys import MECHANISMS
 from tidegauge.checker.spec.user_protocol import PROTOCOL
 from tidegauge.model.errors import ExitCode, SourceLocation, UsageError
 from tidegauge.model.language.evaluate import enabled, evaluate

@@ -24,7 +24,7 @@ from tidegauge.checker.core.result.mutants import Mutant
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.trace_file import render
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, derive_spec
 from tidegauge.checker.decide.methods.harsher import check_version
 from tidegauge.checker.decide.plans.mutant import MUTANT
 from tidegauge.checker.decide.store import recall, remember
@@ -32,7 +32,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import ModelFault, UsageError, nearest
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 from tidegauge.model.sources import source_text
 
 NONE_FOUND: Final = "none found in a short search"

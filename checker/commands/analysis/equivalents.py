@@ -18,7 +18,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.base.shipped_files import specs_folder
+from tidegauge.checker.base.shipped_files import STUDY, specs_folder
 from tidegauge.checker.core.result.mutants import Change, Mutant
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import load_document
@@ -51,7 +51,7 @@ class Equivalent:
 
 def shipped_file() -> Path:
     """The file that comes with tidegauge."""
-    return specs_folder() / FILE
+    return specs_folder() / STUDY / FILE
 
 
 def load_equivalents(path: Path) -> tuple[Equivalent, ...]:

@@ -15,11 +15,11 @@ from tidegauge.checker.base.text import steps_text
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.commands.analysis.equivalents import Equivalent
 from tidegauge.checker.commands.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
+from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.core.result.mutants import Mutant, initial_states_of, mutant_schema, mutants_of
 from tidegauge.checker.core.search.exhaustive import Prepared, Search, prepare
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language.calls.wording import name_action

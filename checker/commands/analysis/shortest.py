@@ -21,8 +21,8 @@ from tidegauge.checker.decide.analyses.levels import MOST_STORED, first_level, k
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError, UsageError
 from tidegauge.model.language.evaluate import successors
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Protocol, State
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 if TYPE_CHECKING:
     from tidegauge.checker.core.search.compile.packing import Words

@@ -27,8 +27,8 @@ from tidegauge.checker.core.trace.error_run import FAILING_STEP
 from tidegauge.checker.core.trace.trace import Trace
 from tidegauge.checker.core.trace.trace_file import INVARIANT, WITNESS, StoredTrace, read_trace_document, to_document
 from tidegauge.checker.spec import Known, spec_for_trace
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.keys import EDITED_PREFIX, UNDONE_PREFIX
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.keys import EDITED_PREFIX, UNDONE_PREFIX
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import ModelError, TidegaugeError, TraceError, UsageError
 from tidegauge.model.language.calls.roles import get_written_name

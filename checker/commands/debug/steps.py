@@ -11,7 +11,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any
 
-from tidegauge.checker.spec.internal.readings import list_readings, without_readings
+from tidegauge.checker.spec.lowered_bounds import list_readings, without_readings
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, FILE_KIND
 from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError, nearest
 from tidegauge.model.language.calls.roles import WAITING_CALLS

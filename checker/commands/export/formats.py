@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tidegauge.checker.commands.export.options import WITH_MESSAGES, WITH_PANELS
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace.trace_file import StoredTrace, render
 from tidegauge.checker.explain.story import heading
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 
 if TYPE_CHECKING:
     from tidegauge.checker.commands.export.state_graph import StateGraph

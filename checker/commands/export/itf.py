@@ -32,10 +32,10 @@ from typing import Any, Final
 
 from tidegauge.checker.core.trace import WALK, Trace
 from tidegauge.model.language.domains import Domain, Map, Option, Range, Record, Scalar, Sequence, Set, leaves
-from tidegauge.model.language.internal.messages import Kind, Messages, networks
-from tidegauge.model.language.internal.subsets import Subsets
-from tidegauge.model.language.internal.typed import DICT_FLAG
+from tidegauge.model.language.messages.messages import Kind, Messages, networks
 from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.values.subsets import Subsets
+from tidegauge.model.language.values.typed import DICT_FLAG
 
 DESCRIPTION: Final = "https://apalache-mc.org/docs/adr/015adr-trace.html"
 TAKEN: Final = "mbt::actionTaken"

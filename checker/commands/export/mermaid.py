@@ -14,11 +14,11 @@ from tidegauge.checker.commands.export.picture.summary import describe_case
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.explain.flights import declared_flights
-from tidegauge.model.language.internal.arguments import node_names
-from tidegauge.model.language.internal.network import Dropped
+from tidegauge.model.language.messages.network import Dropped
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import drawn_step
+from tidegauge.model.language.values.arguments import node_names
 
 LINE: Final = 46  # columns of a text
 WIDE_LINE: Final = 72  # of a text over all participants

@@ -13,10 +13,10 @@ from typing import Any
 from tidegauge.checker.commands.export.picture.summary import outcome
 from tidegauge.checker.commands.export.space_time import diagram_document
 from tidegauge.checker.commands.export.template import filled
+from tidegauge.checker.core.result.meaning import spec_warnings
 from tidegauge.checker.core.trace.trace_file import StoredTrace
 from tidegauge.checker.explain.frames import DrawnLane, Frame, Timeline, timeline_of_stored
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import spec_warnings
 from tidegauge.checker.spec.wording import within
 from tidegauge.model.language.drawing import CellText, described
 

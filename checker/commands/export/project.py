@@ -8,10 +8,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker.core.result.finding_kinds import LOWERED_PREFIX
 from tidegauge.checker.core.trace.error_run import ERROR_RUN
 from tidegauge.checker.core.trace.trace_file import file_name
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import LOWERED_PREFIX
 from tidegauge.checker.spec.query import NEVER
 from tidegauge.checker.spec.search import called
 from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS

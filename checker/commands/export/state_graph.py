@@ -18,8 +18,8 @@ from tidegauge.checker.explain.flights import Flight
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, successors
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from tidegauge.checker.base.files import JSON_SIGNATURE, has_signature
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import locate_counterexamples
 from tidegauge.checker.core.trace import compact
 from tidegauge.checker.core.trace.trace_file import file_name, load, load_within, to_document
 from tidegauge.checker.decide.check import decide_exactly
@@ -70,6 +70,14 @@ def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
         yield path
 
 
+def group_by_folder(specs: Iterable[Spec]) -> dict[Path, list[Spec]]:
+    groups: dict[Path, list[Spec]] = {}
+    for spec in specs:
+        groups.setdefault(locate_counterexamples(spec.name), []).append(spec)
+    return groups
+
+
 if __name__ == "__main__":
-    for changed in update(stored_specs(), counterexamples_folder()):
-        sys.stdout.write(f"{changed.name}\n")
+    for folder, specs in group_by_folder(stored_specs()).items():
+        for changed in update(specs, folder):
+            sys.stdout.write(f"{changed.name}\n")

@@ -48,6 +48,7 @@ from tidegauge.checker.commands.suite.result_cache import (
 )
 from tidegauge.checker.commands.suite.unused import without_used
 from tidegauge.checker.commands.suite.verdict import decide_design, judge_outcome
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import SKIPPED, InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker.core.trace.trace_file import render, reread
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
@@ -56,7 +57,6 @@ from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import Candidate
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
 from tidegauge.model.internal.seen import saved_meanwhile, snapshot

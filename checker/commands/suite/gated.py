@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from tidegauge.checker.core.result.finding_kinds import Effect, Finding
 from tidegauge.checker.core.result.result import Result, choose_gravest, select_surprises
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Effect, Finding
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.language.protocol import Predicate
 

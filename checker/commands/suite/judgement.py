@@ -15,14 +15,14 @@ from typing import Final
 
 from tidegauge.checker.base.text import count_text, listed, steps_text
 from tidegauge.checker.base.verdict import ReasonKind, Stopped, Verdict
+from tidegauge.checker.core.result.finding_kinds import About, Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import advise_on_unselected, scope_text
 from tidegauge.checker.core.result.outcome import PROOF, SKIPPED, Explored, InvariantOutcome, Outcome
 from tidegauge.checker.options import SEARCH
 from tidegauge.checker.spec import LEAST_COUNT, Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import About, Finding, FindingKind
-from tidegauge.checker.spec.internal.meaning import advise_on_unselected, scope_text
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.model.errors import SourceLocation, SpecError
 
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
@@ -275,7 +275,7 @@ def _judge_actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
                 text = "is never enabled: list it under never_enabled, or increase the bounds"
                 yield _name_finding(About.ACTION, name, FindingKind.IDLE_ACTION, text, spec.place("bounds"))
     # A list inherited from a shipped spec is about that spec's bounds, so a check for all sizes ignores it.
-    is_inherited = outcome.method == SIZELESS and spec.document._is_shipped("never_enabled")
+    is_inherited = outcome.method == ALL_SIZES and spec.document._is_shipped("never_enabled")
     if not is_inherited:
         for name in spec.never_enabled:
             yield from _judge_declared_idle(spec, outcome, name)

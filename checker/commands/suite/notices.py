@@ -10,15 +10,15 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.keys import RESTRICTS
-from tidegauge.checker.spec.internal.symbolic import lifted_bounds
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.keys import RESTRICTS
 from tidegauge.checker.spec.load import KEYS
+from tidegauge.checker.spec.symbolic import lifted_bounds
 
 
 def list_notices(result: Result) -> Iterator[Finding]:

@@ -10,13 +10,13 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.decide.methods.findings.examples import find_examples
 from tidegauge.checker.decide.methods.findings.lost_messages import list_undeclared_kinds
 from tidegauge.checker.kafka.restrictions.design import check_durable_declared, find_code_findings, gather_findings
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.keys import DURABLE, RELIABLE
+from tidegauge.checker.spec.keys import DURABLE, RELIABLE
 
 
 def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str], has_moved: bool) -> Outcome | None:

@@ -31,6 +31,7 @@ from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.suite.cache_keys import answer_key, content_of, exact_key, is_upgraded
 from tidegauge.checker.commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker.commands.suite.redeclared import apply_declarations
+from tidegauge.checker.core.result.meaning import line_in_own_file
 from tidegauge.checker.core.result.outcome import Explored, Outcome
 from tidegauge.checker.core.trace.trace_file import render, reread
 from tidegauge.checker.decide.choose_plan import needing_search, resolve_method, tries_all_sizes
@@ -42,13 +43,12 @@ from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.lowered import lower_for_requirements
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN, WITHIN_BOUNDS
-from tidegauge.checker.spec.internal.meaning import line_in_own_file
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN, WITHIN_BOUNDS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.internal.seen import READ
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 from tidegauge.model.sources import source_text
 
 _DECLARATIONS: Final = (RESTRICTS, DURABLE, RELIABLE, WITHIN_BOUNDS)
@@ -118,7 +118,7 @@ def recall_pass(spec: Spec, options: Options) -> Outcome | None:
 
 
 def _reuses_pass(spec: Spec) -> bool:
-    return spec._is_machine or spec.method == SIZELESS
+    return spec._is_machine or spec.method == ALL_SIZES
 
 
 def _follow_comments(spec: Spec, result: StoredOutcome) -> StoredOutcome | None:
@@ -243,7 +243,7 @@ def _build_protocol_key(spec: Spec, options: Options) -> str:
         content = content_of(spec.protocol())
         # A comparison in the user's code that these bounds never make true, such as `offset > 5`, leaves no mark on the
         # hash. So add those to the key, unless the check is for all sizes.
-        if spec.code and spec.method != SIZELESS:
+        if spec.code and spec.method != ALL_SIZES:
             content += repr(out_of_reach(spec))
         # The search for a stuck state also reads which steps are fair.
         if omits_recovery(spec):

@@ -19,7 +19,7 @@ from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.command import STRETCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.sweep import point_name
 from tidegauge.model.errors import ExitCode, ModelError, ModelFault, SpecError, UsageError
 

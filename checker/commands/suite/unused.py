@@ -18,18 +18,18 @@ from operator import itemgetter
 from pathlib import Path
 
 from tidegauge.checker.base.shipped_files import specs_folder
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.restrictions.design import raise_bounds_above_constants
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts, lifted_bounds
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.checker.spec.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import CALLS
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 from tidegauge.model.sources import source_text
 
 _UNUSED_CODE_KINDS = (FindingKind.UNHANDLED, FindingKind.UNSELECTED, FindingKind.UNUSED, FindingKind.NEVER_CHANGED)

@@ -19,8 +19,8 @@ from typing import Any, Final
 from tidegauge.checker.base.text import one_line
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.suite.gated import GatedSpec
+from tidegauge.checker.core.result.finding_kinds import About, Finding, FindingKind
 from tidegauge.checker.spec import HOLDS, VIOLATED
-from tidegauge.checker.spec.internal.findings import About, Finding, FindingKind
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
 from tidegauge.model.errors import SourceLocation, SpecError

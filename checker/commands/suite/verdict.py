@@ -15,6 +15,7 @@ from tidegauge.checker.commands.suite.judgement import judge, warn_of_idle_actio
 from tidegauge.checker.commands.suite.notices import list_notices
 from tidegauge.checker.commands.suite.proofs import judge_proof
 from tidegauge.checker.commands.suite.unused import unused_by, without_used
+from tidegauge.checker.core.result.finding_kinds import About, Finding, FindingKind
 from tidegauge.checker.core.result.outcome import Explored, Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
@@ -24,10 +25,9 @@ from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.decide.methods.action_coverage import find_running_actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import About, Finding, FindingKind
-from tidegauge.checker.spec.internal.keys import RESTRICTS
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.keys import RESTRICTS
+from tidegauge.checker.spec.proof import ALL_SIZES
 
 
 def judge_outcome(
@@ -81,7 +81,7 @@ def decide_design(spec: Spec, options: Options, observer: Observer, command: Com
     if outcome.verdict is Verdict.HOLDS and not spec._expects_all_to_hold:
         return decided(_expect_all_to_hold(spec), options, observer, replace(command, announces=False))
     # `--all` chooses no bounds, so if it finds nothing to list, the design still needs its proof for all sizes.
-    if outcome.verdict is Verdict.HOLDS and command.finds_endings and spec._is_machine and spec.method == SIZELESS:
+    if outcome.verdict is Verdict.HOLDS and command.finds_endings and spec._is_machine and spec.method == ALL_SIZES:
         return replace(decide_design(spec, options, observer, CHECK), threats=outcome.threats)
     return outcome
 

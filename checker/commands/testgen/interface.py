@@ -13,9 +13,9 @@ from typing import Required, TypedDict
 from tidegauge.checker.commands.export.itf import encode_none
 from tidegauge.checker.commands.testgen.design import Design
 from tidegauge.model.language.domains import Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.internal.messages import Kind, Messages
-from tidegauge.model.language.internal.subsets import Subsets
-from tidegauge.model.language.internal.typed import DICT_FLAG
+from tidegauge.model.language.messages.messages import Kind, Messages
+from tidegauge.model.language.values.subsets import Subsets
+from tidegauge.model.language.values.typed import DICT_FLAG
 
 
 class Type(TypedDict, total=False):

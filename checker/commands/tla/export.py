@@ -15,11 +15,11 @@ from functools import partial
 
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.commands.tla.module import Files, Module
+from tidegauge.checker.core.result.meaning import assuming
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.meaning import assuming
-from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, lifted_bounds, symbolic_form
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.symbolic import induction_protocol_at, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language.marks import Role

@@ -26,8 +26,8 @@ from types import CellType, CodeType, FrameType, FunctionType
 from typing import Any, Final, cast
 
 from tidegauge.model.language.domains import INT, Scalar, Set
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.source_location import LANGUAGE, watched_by
+from tidegauge.model.language.staging.draft import symbolic_draft
+from tidegauge.model.language.staging.source_location import LANGUAGE, watched_by
 from tidegauge.model.language.symbolic import BINDERS, Op, Refused, Term, walk
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import Value

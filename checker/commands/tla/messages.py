@@ -20,11 +20,10 @@ from typing import Any
 from tidegauge.checker.commands.tla.helpers import Helper, count_operations, rebuild_term, replace_terms
 from tidegauge.checker.commands.tla.syntax import claim_identifier
 from tidegauge.model.language.domains import Domain, Record, Scalar
-from tidegauge.model.language.internal.clashes import Misuse
-from tidegauge.model.language.internal.draft import being_staged
-from tidegauge.model.language.internal.message_values import is_occupied
-from tidegauge.model.language.internal.messages import Kind, networks
-from tidegauge.model.language.internal.subsets import Subsets
+from tidegauge.model.language.messages.message_values import is_occupied
+from tidegauge.model.language.messages.messages import Kind, networks
+from tidegauge.model.language.staging.clashes import Misuse
+from tidegauge.model.language.staging.draft import being_staged
 from tidegauge.model.language.symbolic import Action, Op, Predicate, Term, every, term_of
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.draft import Presumed, SymbolicDraft
@@ -35,6 +34,7 @@ from tidegauge.model.language.symbolic.messages import (
     table_after_send,
 )
 from tidegauge.model.language.symbolic.scalars import member, wrap
+from tidegauge.model.language.values.subsets import Subsets
 
 #: A verb, a summary, the parameters after the table, and a body.
 _Operator = tuple[str, str, list[Term], Term]

@@ -41,13 +41,13 @@ from tidegauge.checker.commands.tla.syntax import (
     to_camel_case,
 )
 from tidegauge.model.language import domains as d
-from tidegauge.model.language.internal.messages import COPIES, Kind
-from tidegauge.model.language.internal.subsets import Subsets
 from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.messages.messages import COPIES, Kind
 from tidegauge.model.language.signature import compares_states
 from tidegauge.model.language.symbolic import Action, Case, Form, Op, Predicate, Refused, Term, every, term_of, walk
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.staging import scalars_of, variable_of
+from tidegauge.model.language.values.subsets import Subsets
 
 #: Printed if they are used. Their own parameters are bound before any name of the model is declared.
 _LIBRARY: Final = {

@@ -19,11 +19,11 @@ from tidegauge.checker.commands.export.template import visible
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.reloading import WatchedDesign
 from tidegauge.checker.commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.reason import Reason
 from tidegauge.checker.explain.frames import describe_log_damage, timeline_of, without_idle_marks
 from tidegauge.checker.explain.story import heading
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import differences
 

@@ -17,7 +17,7 @@ from tidegauge.checker.commands.web.view import View, lassos, view_of
 from tidegauge.checker.core.trace import WALK, Trace, replay
 from tidegauge.checker.core.trace.trace_file import file_name, load_within
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.one_state import format_value_in, stage_for_state
+from tidegauge.checker.spec.one_state import format_value_in, stage_for_state
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.protocol import Predicate, Protocol

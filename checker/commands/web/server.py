@@ -34,8 +34,8 @@ from tidegauge.checker.commands.web.document import (
 )
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.reloading import WatchedDesign
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace.trace_file import StoredTrace, file_name, render
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError
 

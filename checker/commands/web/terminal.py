@@ -29,13 +29,13 @@ from tidegauge.checker.base.text import (
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.reloading import WatchedDesign
 from tidegauge.checker.commands.web.view import Choice, Standing, View, as_before, broken_here
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace.compact import parse_step
 from tidegauge.checker.core.trace.reason import Reason
 from tidegauge.checker.core.trace.trace_file import render
 from tidegauge.checker.explain.frames import DrawnLane, Timeline, without_diagram
 from tidegauge.checker.explain.lanes import Lanes
 from tidegauge.checker.explain.story import heading
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.calls.wording import name_step

@@ -21,10 +21,10 @@ from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language.calls.roles import MESSAGE, get_written_name
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate
-from tidegauge.model.language.internal.recovery import Recovery
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Action, LivenessProperty, Predicate, Protocol, State, Step
+from tidegauge.model.language.recovery import Recovery
 from tidegauge.model.language.show import sentence
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 #: Per action: an action can have thousands of steps, which is too many reasons to read.
 MOST_OBSTACLES: Final = 24

@@ -37,8 +37,8 @@ from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
 from tidegauge.model.language.expr import TRUE, Expr, cells_read, conjunction
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 NORMAL_FORM: Final = "normal form of sequences"
 IN_DOMAINS: Final = "every value is in its domain"

@@ -19,9 +19,9 @@ from itertools import permutations
 from typing import Any
 
 from tidegauge.checker.core.prove.places import is_library_code
-from tidegauge.model.language.internal.source_location import definition
 from tidegauge.model.language.protocol import Action, Protocol
 from tidegauge.model.language.reductions import Late, late
+from tidegauge.model.language.staging.source_location import definition
 
 
 @dataclass(frozen=True, slots=True)

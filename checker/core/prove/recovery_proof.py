@@ -34,8 +34,8 @@ from tidegauge.model.errors import InternalError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.internal.recovery import Clause, Recovery, recovery_of
 from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.recovery import Clause, Recovery, recovery_of
 
 #: The numbers of a plan's steps.
 Plan: TypeAlias = tuple[int, ...]

@@ -13,9 +13,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from tidegauge.checker.base.sliced import Sliced
+from tidegauge.checker.base.sampling import Sampling
+from tidegauge.checker.core.prove.guesses import Auxiliaries
 from tidegauge.checker.core.prove.suggestion import Suggestion
-from tidegauge.checker.spec.internal.guesses import Aids
 
 #: Where a counterexample that needed no search came from.
 LISTED: Final = "the steps that the spec lists"
@@ -43,7 +43,7 @@ class Account:
     """The details behind an outcome, beyond its verdicts."""
 
     replayed: str = ""  # `LISTED`, `LAST`, `KNOWN` or `SCENARIO`, if the counterexample needed no search
-    sliced: Sliced | None = None  # how many states were sampled, and at which smaller bounds
+    sampling: Sampling | None = None  # how many states were sampled, and at which smaller bounds
     learned: int = 0  # the number of learned lemmas that the proof has
     guesses: str = ""  # the Python source of those lemmas, if they were guessed from templates
     has_history: bool = False  # whether the proof needed history variables about earlier leader epochs
@@ -71,6 +71,6 @@ class Account:
     unedited_actions: frozenset[str] | None = None
 
     @property
-    def aids(self) -> Aids:
+    def auxiliaries(self) -> Auxiliaries:
         """The history variables and auxiliary lemmas that this proof added. A proof at other sizes needs them too."""
-        return Aids(self.has_history, self.guesses)
+        return Auxiliaries(self.has_history, self.guesses)

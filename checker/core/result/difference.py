@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from tidegauge.checker.spec.internal.findings import Requirement
+from tidegauge.checker.core.result.finding_kinds import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.calls.roles import get_written_name
 

@@ -24,10 +24,10 @@ from tidegauge.checker.core.result.difference import (
     Difference,
     Key,
 )
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Placement
+from tidegauge.checker.core.result.meaning import assuming_text, declaration_advice, line_in_own_file
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Placement
-from tidegauge.checker.spec.internal.keys import FORBIDDEN, RESTRICTS, START, UNDOES_RECOVERY
-from tidegauge.checker.spec.internal.meaning import assuming_text, declaration_advice, line_in_own_file
+from tidegauge.checker.spec.keys import FORBIDDEN, RESTRICTS, START, UNDOES_RECOVERY
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.calls.roles import get_written_name
 

@@ -27,9 +27,9 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Range
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.step_invariants import over_steps
 from tidegauge.model.language.protocol import Condition, Protocol, State, Step, Update
 from tidegauge.model.language.show import show_expr
+from tidegauge.model.language.staging.step_invariants import over_steps
 from tidegauge.model.sources import source_text
 
 _DEF_LINE: Final = re.compile(r"(?P<indent> *)(?:async )?def (?P<name>\w+)\(")

@@ -22,12 +22,12 @@ from tidegauge.checker.base.text import agreeing, listed
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
 from tidegauge.checker.core.result.account import KNOWN, LAST, SCENARIO, Account
 from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import Extent, classify_bounds, unused_action_caveats
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.meaning import Extent, classify_bounds, unused_action_caveats
 from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
@@ -292,7 +292,7 @@ class Outcome:
 
         A trace to a stuck state is exempt. No search would give a better length, and `surprise` accepts any.
         """
-        searched_only_a_sample = bool(self._account.sliced)
+        searched_only_a_sample = bool(self._account.sampling)
         # These are a shipped counterexample, the one from the user's last check, and a scenario of the spec.
         replayed_a_stored_run = self._account.replayed in (KNOWN, LAST, SCENARIO)
         sampled_names = (

@@ -11,11 +11,11 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
-from tidegauge.checker.spec.internal.keys import DURABLE, RELIABLE
+from tidegauge.checker.spec.keys import DURABLE, RELIABLE
 
 _VERDICTS_SCOPE: Final = "at the sizes and clusters of the invariants' verdict"
 #: The scope at which a pass needs each requirement.

@@ -16,12 +16,12 @@ from typing import Final
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.certify.result import Certification
 from tidegauge.checker.core.result.certify.round import LemmaRound
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import Outcome, surprise
 from tidegauge.checker.core.result.requirements import RequirementRow
 from tidegauge.checker.core.trace.trace_file import crashes_used
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.model.errors import ExitCode
 
 #: The gravest first: an internal error, a spec that could not be judged, an unexpected result, an open question.

@@ -32,8 +32,8 @@ from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import TRUE, Expr
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.recovery import Clause
 from tidegauge.model.language.protocol import LivenessProperty, Protocol, State, Step
+from tidegauge.model.language.recovery import Clause
 from tidegauge.model.language.show import sentence, show_state
 
 _MAX_EXAMINED_STATES: Final = 60

@@ -16,7 +16,7 @@ from tidegauge.checker.migrations.calls import upgrade_texts
 from tidegauge.model.errors import StaleTraceError, TraceError, UsageError, nearest
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.internal.messages import OVERTAKES
+from tidegauge.model.language.messages.messages import OVERTAKES
 from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 SCHEMA: Final = "tidegauge/steps/1"

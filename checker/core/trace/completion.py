@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from tidegauge.checker.core.trace.last_step import violating_step
 from tidegauge.checker.core.trace.trace import Trace, replay
-from tidegauge.checker.spec.internal.action_witness import ActionWitness
+from tidegauge.checker.spec.action_witness import ActionWitness
 from tidegauge.model.language.evaluate import enabled
-from tidegauge.model.language.internal.step_invariants import StepInvariant
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 
 def completed(trace: Trace) -> Trace:

@@ -37,18 +37,18 @@ from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language.calls.roles import CALLS, MESSAGE
 from tidegauge.model.language.domains import Domain, Map, Record
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
-from tidegauge.model.language.internal.composites import Composite, load
-from tidegauge.model.language.internal.containers import RecordValue
-from tidegauge.model.language.internal.draft import drafts, require
-from tidegauge.model.language.internal.message_values import KindValue
-from tidegauge.model.language.internal.source_location import is_language, watched_by
-from tidegauge.model.language.internal.trees import show_value, tree_of
-from tidegauge.model.language.internal.updates import step_of
+from tidegauge.model.language.messages.message_values import KindValue
 from tidegauge.model.language.plain.files import RUNTIME
 from tidegauge.model.language.plain.operators import truth
 from tidegauge.model.language.plain.values import Either
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, as_truth
+from tidegauge.model.language.staging.draft import drafts, require
+from tidegauge.model.language.staging.source_location import is_language, watched_by
+from tidegauge.model.language.staging.updates import step_of
+from tidegauge.model.language.values.composites import Composite, load
+from tidegauge.model.language.values.containers import RecordValue
+from tidegauge.model.language.values.trees import show_value, tree_of
 from tidegauge.model.sources import source_text
 
 #: The loader puts calls of these helpers on a function's last line, even if the function returns before that line.

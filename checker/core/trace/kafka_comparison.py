@@ -24,18 +24,18 @@ from typing import Any, NamedTuple
 from tidegauge.checker.core.trace.execution import stage_again
 from tidegauge.checker.core.trace.reason import find_enclosing_path
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import SetValue
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
-from tidegauge.model.language.internal.draft import drafts
-from tidegauge.model.language.internal.source_location import is_language
-from tidegauge.model.language.internal.updates import step_of
 from tidegauge.model.language.plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, Truth
 from tidegauge.model.language.show import differences, show_state
+from tidegauge.model.language.staging.draft import drafts
+from tidegauge.model.language.staging.source_location import is_language
+from tidegauge.model.language.staging.updates import step_of
 
 
 class _UserCall(NamedTuple):

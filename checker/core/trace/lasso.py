@@ -23,8 +23,8 @@ from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.trace.stuck import stall_at
 from tidegauge.model.language.calls.wording import name_action, name_step
 from tidegauge.model.language.evaluate import awaited, changes, evaluate, successors
-from tidegauge.model.language.internal.recovery import Recovery
 from tidegauge.model.language.protocol import Course, Fairness, LivenessProperty, Protocol, State, Step
+from tidegauge.model.language.recovery import Recovery
 
 #: How many states may be examined to confirm that the goal is unreachable; few enough to be quick.
 MOST_STATES: Final = 1_000

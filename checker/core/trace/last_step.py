@@ -6,10 +6,10 @@ evaluated on the last two states.
 
 from __future__ import annotations
 
-from tidegauge.checker.spec.internal.action_witness import ActionWitness
+from tidegauge.checker.spec.action_witness import ActionWitness
 from tidegauge.model.language.evaluate import Memo, evaluate
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 
 def holds_on_arrival(predicate: Predicate, before: State | None, state: State, memo: Memo | None = None) -> bool:

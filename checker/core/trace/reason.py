@@ -30,7 +30,7 @@ from itertools import starmap
 from typing import Final, assert_never
 
 from tidegauge.checker.core.trace.execution import Execution, describe_value
-from tidegauge.checker.spec.internal.one_line import join_source_lines
+from tidegauge.checker.spec.one_line import join_source_lines
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.calls.pauses import list_last_slots
 from tidegauge.model.language.calls.roles import StepRole
@@ -39,10 +39,10 @@ from tidegauge.model.language.domains import Record, shown_outside
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Expr, Op, cells_read, constant, walk
 from tidegauge.model.language.formula import Binding, Formula, Shape
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.plain.files import PLAIN
 from tidegauge.model.language.protocol import NO_DEADLOCK, Condition, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_expr, show_state
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 from tidegauge.model.sources import source_text
 
 

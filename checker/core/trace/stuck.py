@@ -25,8 +25,8 @@ from tidegauge.checker.core.trace.settled import SettledStates
 from tidegauge.model.errors import UndecidedTraceError
 from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.expr import TRUE, Expr, Op, cells_read
-from tidegauge.model.language.internal.recovery import Clause, Recovery
 from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.recovery import Clause, Recovery
 
 #: The most states that are examined to confirm that one is stuck. With more, the trace is undecided.
 MOST_STATES: Final = 30_000

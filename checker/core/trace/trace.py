@@ -35,8 +35,8 @@ from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 from tidegauge.model.language.expr import TRUE
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol, State, Step
+from tidegauge.model.language.recovery import Recovery
 from tidegauge.model.language.show import sentence
 
 #: Stands in for an invariant or a witness when the trace is a walk that the user took by hand and ended anywhere.

@@ -34,8 +34,8 @@ from tidegauge.checker.core.trace.trace import model_hash
 from tidegauge.checker.migrations.calls import upgrade_trace
 from tidegauge.checker.migrations.guessed_steps import NOT_CONFIRMED, add_unconfirmed_steps
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, spec_for_trace
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.keys import FALLBACK, FEATURES
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.keys import FALLBACK, FEATURES
 from tidegauge.checker.spec.query import PLAIN_FIRST, QUERY
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.user_protocol import PROTOCOL
@@ -50,8 +50,8 @@ from tidegauge.model.errors import (
     UsageError,
     nearest,
 )
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+from tidegauge.model.language.recovery import RECOVERABILITY
 from tidegauge.model.language.show import from_json, to_json
 from tidegauge.model.text_files import read_text
 

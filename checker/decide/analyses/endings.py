@@ -26,8 +26,8 @@ from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.checker.decide.analyses.levels import MOST_STORED, first_level, kept_levels
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.errors import UsageError
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 if TYPE_CHECKING:
     from tidegauge.checker.core.search.compile.packing import Words

@@ -13,9 +13,9 @@ from tidegauge.checker.core.trace.compact import parse_step
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language.calls.wording import is_unanswered, list_deliveries
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.internal.traffic import parameters
-from tidegauge.model.language.internal.trees import show_value, shown_message
+from tidegauge.model.language.messages.traffic import parameters
 from tidegauge.model.language.protocol import Action, Protocol, State, Step
+from tidegauge.model.language.values.trees import show_value, shown_message
 
 
 class ScenarioStep:

@@ -16,6 +16,7 @@ from dataclasses import replace
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.account import SCENARIO, Account
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import caveats_of
 from tidegauge.checker.core.result.outcome import InvariantOutcome, Outcome, ScenarioResult, unfinished
 from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.core.trace.last_step import holds_on_arrival
@@ -23,10 +24,9 @@ from tidegauge.checker.core.trace.reason import quote_false_condition, reason_fo
 from tidegauge.checker.decide.analyses.scenario_steps import ScenarioStep
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.keys import SCENARIOS
-from tidegauge.checker.spec.internal.meaning import caveats_of
-from tidegauge.checker.spec.internal.one_line import join_condition_lines
-from tidegauge.checker.spec.internal.one_state import stage_for_state
+from tidegauge.checker.spec.keys import SCENARIOS
+from tidegauge.checker.spec.one_line import join_condition_lines
+from tidegauge.checker.spec.one_state import stage_for_state
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, enabled, evaluate

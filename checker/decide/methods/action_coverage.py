@@ -27,15 +27,15 @@ from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.evidence.verdict import Evidence, Exhausted
 from tidegauge.checker.core.search.exhaustive import by_action
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.known_runs import cover_by_shipped_runs
 from tidegauge.checker.decide.methods.search_statistics import actions_ever_taken
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.restrictions.design import changes_effects
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.keys import RESTRICTS
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.keys import RESTRICTS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import successors

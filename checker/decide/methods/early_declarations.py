@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker.base.notes import Provisional, report_interim_result
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.findings.dismissals import dismiss_provisionally
 from tidegauge.checker.decide.methods.findings.examples import find_examples
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.kafka.restrictions.design import COMPARING, design_of
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts, lifted_bounds
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.model.errors import ModelError
 
 
@@ -27,7 +27,7 @@ def announce_declarations(check: BoundedCheck) -> None:
         and current_results().announcer
     ):
         # A proof for all sizes will need the comparison at larger bounds, so make that one, unless it is much slower.
-        is_shared = check.spec.method == SIZELESS and check.edits.largest_number() <= 2
+        is_shared = check.spec.method == ALL_SIZES and check.edits.largest_number() <= 2
         any_size = lifted_bounds(check.spec, fixed_fault_counts(check.spec)) if is_shared else ()
         with check.stages.show_side_work("Comparing with the original"), check.clock.phase(COMPARING):
             findings = replace(design_of(check.spec, any_size=any_size), recovers=check.recovery is not None)

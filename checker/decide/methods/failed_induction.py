@@ -25,8 +25,8 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.notes import report_interim_result
 from tidegauge.checker.base.text import listed
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.diagnostics import InductionFailed
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.diagnostics import InductionFailed
 from tidegauge.checker.decide.methods.guessing import with_all_user_lemmas
 from tidegauge.checker.decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker.decide.methods.learning import LemmaLearning

@@ -23,23 +23,23 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from tidegauge.checker.base.cache import code_hash, key_of
 from tidegauge.checker.base.limits import LimitReached, want_time
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES, Auxiliaries, guesses_as_source
 from tidegauge.checker.core.result.evidence.verdict import Evidence, InductiveProof
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, add_auxiliaries
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, add_auxiliaries
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker.decide.methods.learning import LemmaLearning
 from tidegauge.checker.decide.methods.walks import Walks
 from tidegauge.checker.decide.store import recall, remember
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES, Aids, guesses_as_source
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
     from tidegauge.checker.core.prove.induction import InductionCertificate
 
-# `Aids` is the type of the auxiliaries: the history variables, the source of guessed lemmas, or both.
-_HISTORY_ONLY: Final = Aids(has_history=True)
+# `Auxiliaries` is the type of the auxiliaries: the history variables, the source of guessed lemmas, or both.
+_HISTORY_ONLY: Final = Auxiliaries(has_history=True)
 #: This gives the random walks about a quarter of the time.
 _WALK_STATES_PER_QUERY: Final = 4_000
 
@@ -104,7 +104,7 @@ def guess_with_history(check: BoundedCheck, max_queries: int) -> Iterator[Eviden
 def reuse_auxiliaries(check: BoundedCheck) -> Iterator[Evidence]:
     """Try the auxiliaries that have proved the same model at other bounds."""
     assert check.earlier_notes is not None
-    auxiliaries = check.earlier_notes.aids
+    auxiliaries = check.earlier_notes.auxiliaries
     lemma_count = check.earlier_notes.learned
     return _prove_and_transfer(check, _augment(check, auxiliaries), auxiliaries, lemma_count)
 
@@ -127,7 +127,7 @@ def _augment_with_history(check: BoundedCheck) -> BoundedCheck:
     return _augment(check, _HISTORY_ONLY)
 
 
-def _augment(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
+def _augment(check: BoundedCheck, auxiliaries: Auxiliaries) -> BoundedCheck:
     """Build the same check with these auxiliaries. It serves only for proofs, so no search or trace contains them."""
     assert check.spec is not None
     # `window` gives any unlimited bound a finite value.
@@ -145,7 +145,7 @@ def _augment(check: BoundedCheck, auxiliaries: Aids) -> BoundedCheck:
 
 
 def _prove_and_transfer(
-    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Aids, lemma_count: int
+    check: BoundedCheck, augmented: BoundedCheck, auxiliaries: Auxiliaries, lemma_count: int
 ) -> Iterator[Evidence]:
     """Run induction on `augmented`. If that proves all goals, yield the proof for the model without auxiliaries."""
     from tidegauge.checker.core.prove.induction import erase_history
@@ -170,7 +170,7 @@ def _prove_and_transfer(
 def _guess_and_prove(
     check: BoundedCheck,
     augmented: BoundedCheck,
-    auxiliaries: Aids,
+    auxiliaries: Auxiliaries,
     max_queries: int,
     breadth: Breadth = Breadth.CLAUSES,
 ) -> Iterator[Evidence]:

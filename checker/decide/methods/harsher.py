@@ -17,10 +17,10 @@ from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.compact import replayed, run_of
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, has_storable_states
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS
+from tidegauge.checker.decide.checks.rows import Plan
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, has_storable_states
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS
-from tidegauge.checker.decide.groups.rows import Plan
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec

@@ -28,7 +28,7 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.cache import code_hash, key_of, version_of
 from tidegauge.checker.core.result.evidence.verdict import CachedProof, InductiveProof
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.spec.protocol_source import prints_aside

@@ -23,11 +23,11 @@ from tidegauge.checker.core.result.account import KNOWN, LISTED
 from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.trace import Trace, compact
 from tidegauge.checker.core.trace.compact import run_of, sort_step_arguments
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.expectations import VIOLATED_BY
-from tidegauge.checker.spec.internal.choice import traits_of
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import SpecError, TraceError
 from tidegauge.model.language.evaluate import Memo, enabled

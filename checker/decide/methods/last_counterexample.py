@@ -17,8 +17,8 @@ from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.trace import compact
 from tidegauge.checker.core.trace.compact import run_of
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec

@@ -26,7 +26,7 @@ from tidegauge.checker.base.cache import code_hash, key_of
 from tidegauge.checker.core.prove.suggestion import Suggestion
 from tidegauge.checker.core.result.evidence.verdict import Evidence, InductiveProof
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, names_of
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, names_of
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.methods.induction import InductionAttempt, latest_certificate
 from tidegauge.checker.decide.methods.sampling import emit_and_shorten

@@ -38,14 +38,15 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.cache import key_of
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES, Auxiliaries, LemmaTemplate
 from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import Evidence, Reached, Recovers
 from tidegauge.checker.core.trace import WALK, Trace, compact
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.group import Group
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import bounds_table_of
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.group import Group
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import bounds_table_of
 from tidegauge.checker.decide.methods.known_runs import replay_listed_runs
 from tidegauge.checker.decide.methods.last_counterexample import replay_last_counterexample
 from tidegauge.checker.decide.methods.recovery_all_sizes import prove_for_all_sizes
@@ -54,11 +55,10 @@ from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.copies import find_edits, get_edits
 from tidegauge.checker.kafka.lowered import lower_numbers
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES, Aids, LemmaTemplate
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.checker.spec.symbolic import fixed_fault_counts, lifted_bounds
 from tidegauge.model.errors import TraceError
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
+from tidegauge.model.language.recovery import RECOVERABILITY, recovery_of
 
 if TYPE_CHECKING:
     from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
@@ -215,7 +215,7 @@ def adopt_worker_proof(check: RecoveryCheck) -> Iterator[Evidence]:
 
 
 def find_auxiliaries(check: RecoveryCheck, plan: Plan) -> None:
-    """Find the auxiliaries (`Aids`): guessed lemmas, and variables that record the past for those lemmas.
+    """Find the auxiliaries (`Auxiliaries`): guessed lemmas, and variables that record the past for those lemmas.
 
     If an edit adds a message, an earlier proof may fail for lack of facts about that message. Proving the invariants
     discovers such facts, and is usually cached. It is repeated here because a worker cannot consult the
@@ -232,7 +232,7 @@ def find_auxiliaries(check: RecoveryCheck, plan: Plan) -> None:
         protocol, full_protocol, spec, replace(check.options, method=QUICK), check.clock, needs_proof=True
     )
     invariant_check.run_plan(plan).raise_if_stopped()
-    check.set_auxiliaries(invariant_check.notes.aids)
+    check.set_auxiliaries(invariant_check.notes.auxiliaries)
 
 
 def verify_cached_proof(check: RecoveryCheck) -> Iterator[Evidence]:
@@ -241,7 +241,9 @@ def verify_cached_proof(check: RecoveryCheck) -> Iterator[Evidence]:
 
     if candidate := recall(check.options.kept(), check.protocol_key, CandidateProof):
         # Restore the auxiliaries with which the candidate was verified.
-        check.set_auxiliaries(recall(check.options.kept(), key_of(check.protocol_key, "aids"), Aids) or NO_AUXILIARIES)
+        check.set_auxiliaries(
+            recall(check.options.kept(), key_of(check.protocol_key, "aids"), Auxiliaries) or NO_AUXILIARIES
+        )
         with suppress(RecoveryNotProved):
             yield _verify_candidate(check, candidate)
 

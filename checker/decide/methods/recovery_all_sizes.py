@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.base.limits import room_for_depth
 from tidegauge.checker.core.result.evidence.verdict import InductiveProof, Recovers
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS, RecoveryCheck
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec.protocol_source import prints_aside
 

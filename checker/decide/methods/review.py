@@ -26,7 +26,7 @@ from tidegauge.checker.core.result.certify.result import InductionCounterexample
 from tidegauge.checker.core.result.certify.review import FailureKind, Review, UnprovedClaim
 from tidegauge.checker.core.result.certify.trivial import build_plausibility_condition, has_repeated_argument
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.action_coverage import actions_with_user_code, is_user_defined
 from tidegauge.checker.decide.methods.replayer import drop_needless_steps
 from tidegauge.checker.heuristics.learn.refutation import refute_by_walks

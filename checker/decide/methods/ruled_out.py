@@ -16,15 +16,15 @@ from tidegauge.checker.base.notes import report_interim_result
 from tidegauge.checker.base.text import agreeing, listed
 from tidegauge.checker.core.result.account import RuledOut
 from tidegauge.checker.core.result.evidence.verdict import Evidence
+from tidegauge.checker.core.result.meaning import scope_text
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, names_of
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, names_of
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker.decide.methods.sampling import replay_from_smaller_bounds
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import scope_text
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 if TYPE_CHECKING:

@@ -21,18 +21,18 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any, Final
 
 from tidegauge.checker.base.notes import report_interim_result, warn_cannot_hold
-from tidegauge.checker.base.sliced import Sliced, only_smaller_text
+from tidegauge.checker.base.sampling import Sampling, only_smaller_text
 from tidegauge.checker.base.text import steps_text
 from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.search.exhaustive import compiled
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, Faulty, names_of
-from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, Faulty, names_of
+from tidegauge.checker.decide.checks.rows import Plan
 from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.methods.searches import run_short_search
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 if TYPE_CHECKING:
@@ -186,15 +186,15 @@ def _sample_at_bounds(check: BoundedCheck, bounds: Mapping[str, int], max_states
     yield from replay_from_smaller_bounds(check, trace, bounds)
 
 
-def _sampling_statistics(check: BoundedCheck) -> Sliced:
+def _sampling_statistics(check: BoundedCheck) -> Sampling:
     """Return the report's statistics on the sampling so far, in which each run of a sampler is called a slice."""
-    return check.notes.sliced or Sliced()
+    return check.notes.sampling or Sampling()
 
 
 def _update_statistics(check: BoundedCheck, new_states: int, **changes: Any) -> None:
     statistics = _sampling_statistics(check)
     runs = statistics.slices + bool(new_states)
-    check.update_notes(sliced=replace(statistics, slices=runs, states=statistics.states + new_states, **changes))
+    check.update_notes(sampling=replace(statistics, slices=runs, states=statistics.states + new_states, **changes))
 
 
 def sample_for_witnesses(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:

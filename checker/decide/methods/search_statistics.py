@@ -21,7 +21,7 @@ from tidegauge.checker.core.result.outcome import Explored, Outcome, SymmetryUse
 from tidegauge.checker.core.search.audit import audit
 from tidegauge.checker.core.search.exhaustive import Search, by_action
 from tidegauge.checker.core.search.reduced.search import ReducedSearch
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.protocol import Protocol

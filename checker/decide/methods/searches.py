@@ -38,7 +38,7 @@ from tidegauge.checker.core.search.exhaustive import Search, by_action, gathered
 from tidegauge.checker.core.search.explore.origin.spec_origin import origin_of
 from tidegauge.checker.core.search.reduced.probe import interruption_of
 from tidegauge.checker.core.search.reduced.search import CutShort, best_search, may_reduce
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, Counted, names_of
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, Counted, names_of
 from tidegauge.checker.decide.methods.search_statistics import (
     actions_ever_taken,
     count_explored,

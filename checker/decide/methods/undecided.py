@@ -11,11 +11,11 @@ from typing import Final
 from tidegauge.checker.base.notes import report_interim_result
 from tidegauge.checker.base.text import agreeing, count_text, listed, steps_text
 from tidegauge.checker.core.result.certify.review import Review, UnprovedClaim
+from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.execution import Execution
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.walks import Walks
-from tidegauge.checker.spec.internal.meaning import spec_display_name
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.wording import in_words
 from tidegauge.model.language.calls.wording import name_step
@@ -32,7 +32,7 @@ def describe_searches(check: BoundedCheck) -> tuple[str, ...]:
     searched_states = max((each.statistics.explored.distinct or 0 for each in check.search_statistics), default=0)
     rows = [
         ("breadth first", searched_states, _describe_sizes(check.bounds)),
-        ("sampled", check.notes.sliced.states if check.notes.sliced else 0, "the same, or less"),
+        ("sampled", check.notes.sampling.states if check.notes.sampling else 0, "the same, or less"),
     ]
     if walks.finished_states:
         rows.append(("random walks", walks.finished_states, f"up to {_describe_sizes(walks.staged.bounds)}"))

@@ -30,10 +30,10 @@ from typing import TYPE_CHECKING
 from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.search.exhaustive import compiled
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, has_storable_states, names_of
-from tidegauge.checker.decide.groups.group import RefutedElsewhere
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, bounds_table_of, derive_spec, for_search_only
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, has_storable_states, names_of
+from tidegauge.checker.decide.checks.group import RefutedElsewhere
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, bounds_table_of, derive_spec, for_search_only
 from tidegauge.checker.decide.methods.induction import InductionAttempt
 from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.store import recall, remember

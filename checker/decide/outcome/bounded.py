@@ -23,16 +23,16 @@ from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.exercise import with_exercise, with_thresholds
 from tidegauge.checker.core.result.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.diagnostics import InductionFailed
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.diagnostics import InductionFailed
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.methods.undecided import describe_searches
 from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.options import QUICK
 from tidegauge.model.language.expr import FALSE, TRUE
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 
 def build_bounded_outcome(

@@ -11,20 +11,20 @@ from dataclasses import replace
 from tidegauge.checker.base.notes import Provisional, report_interim_result
 from tidegauge.checker.base.text import steps_text
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, LoweredRun, Requirement
+from tidegauge.checker.core.result.meaning import is_for_all_sizes
 from tidegauge.checker.core.result.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.compact import replayed, run_of
 from tidegauge.checker.core.trace.trace_file import render
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, LoweredRun, Requirement
-from tidegauge.checker.spec.internal.keys import LARGER_SIZES
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes
-from tidegauge.checker.spec.internal.readings import describe_readings, without_readings
+from tidegauge.checker.spec.keys import LARGER_SIZES
+from tidegauge.checker.spec.lowered_bounds import describe_readings, without_readings
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.checker.spec.wording import in_words
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def report_lowered_run(spec: Spec, trace: Trace, observer: object) -> Finding:

@@ -16,17 +16,19 @@ from typing import Final
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import is_for_any_cluster
 from tidegauge.checker.core.result.outcome import Outcome, unfinished
-from tidegauge.checker.decide.groups.bounded import CHECK_ENDING_LIMITS
-from tidegauge.checker.decide.groups.diagnostics import (
+from tidegauge.checker.decide.checks.bounded import CHECK_ENDING_LIMITS
+from tidegauge.checker.decide.checks.diagnostics import (
     ClusterProofFailure,
     ClusterSearched,
     ClusterViolated,
     CoveredActions,
     SizeProofFailure,
 )
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.spec_variants import states_cluster
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.spec_variants import states_cluster
 from tidegauge.checker.decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
 from tidegauge.checker.decide.methods.sizes.standard_invariants import list_standard_verdicts
 from tidegauge.checker.decide.methods.walks import get_model_error
@@ -39,9 +41,7 @@ from tidegauge.checker.decide.outcome.wording import (
 )
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.options import AUTO, QUICK
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import is_for_any_cluster
-from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.checker.spec.proof import ALL_SIZES, SIZES
 from tidegauge.model.language.symbolic.terms import REPLICAS_BOUND
 
 _LEARNED_LEMMAS_REASON: Final = "The proof needs learned lemmas, which hold for one size."
@@ -80,7 +80,7 @@ def _build_all_sizes_outcome(check: MachineCheck, limiting_bounds: Collection[st
         explored=replace(statistics.explored, stopped=reason_of(check.limit) if check.limit else stop_reason),
         invariants=tuple(replace(prop, exercise=exercises.get(prop.name)) for prop in invariants),
         phases=check.clock.seconds,
-        method=SIZELESS,
+        method=ALL_SIZES,
         _spec=replace(shown_spec, invariants=spec.invariants, expect=spec.expect),
         _advice=advice,
     )._with_findings(*check.caveats)

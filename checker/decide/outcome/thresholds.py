@@ -28,7 +28,7 @@ from tidegauge.checker.core.result.outcome import Exercise
 from tidegauge.checker.decide.outcome.sign_tests import is_sign_test
 from tidegauge.checker.kafka.copies import find_edits
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, SpecError, UsageError
 from tidegauge.model.internal.switches import IS_QUIET, switched

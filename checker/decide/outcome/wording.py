@@ -6,9 +6,10 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from tidegauge.checker.base.sliced import flags_text
+from tidegauge.checker.base.sampling import flags_text
 from tidegauge.checker.base.text import steps_text
-from tidegauge.checker.decide.groups.diagnostics import (
+from tidegauge.checker.core.result.meaning import cluster_text
+from tidegauge.checker.decide.checks.diagnostics import (
     ClaimsDropped,
     ClusterAssumption,
     ClusterProofFailure,
@@ -24,7 +25,6 @@ from tidegauge.checker.decide.groups.diagnostics import (
     UntranslatableLemma,
 )
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.meaning import cluster_text
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.errors import InternalError
 

@@ -20,8 +20,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.rows import Block, EndOfStage, Plan, Row, count_rounds
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.rows import Block, EndOfStage, Plan, Row, count_rounds
 from tidegauge.checker.decide.methods import (
     failed_induction,
     induction,

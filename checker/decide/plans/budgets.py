@@ -15,7 +15,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods import induction
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.methods.walks import Walks

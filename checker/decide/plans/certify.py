@@ -14,8 +14,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.rows import Block, Plan, Row
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.rows import Block, Plan, Row
 from tidegauge.checker.decide.methods import induction, searches
 from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.decide.plans import conditions as c

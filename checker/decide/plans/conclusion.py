@@ -15,11 +15,12 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.core.result.meaning import is_for_all_sizes
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.rows import Block, Plan, Row
+from tidegauge.checker.decide.checks.spec_variants import list_edited_actions, may_rely_on_shortcuts, states_cluster
 from tidegauge.checker.decide.choose_plan import leaves_bounds_open
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.rows import Block, Plan, Row
-from tidegauge.checker.decide.groups.spec_variants import list_edited_actions, may_rely_on_shortcuts, states_cluster
 from tidegauge.checker.decide.methods.findings import (
     bounded_verdicts,
     dismissals,
@@ -54,8 +55,7 @@ from tidegauge.checker.decide.plans.shared_rows import (
     learning_row,
 )
 from tidegauge.checker.kafka.copies import find_edits
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 #: The reasons to stop after which neither recovery nor a stuck state is looked for.
 _ABORT_REASONS: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)

@@ -20,10 +20,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.group import Group
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import Condition, is_met
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.group import Group
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import Condition, is_met
 from tidegauge.checker.decide.methods import known_runs, sampling, searches
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.methods.failed_induction import is_machine
@@ -32,7 +32,7 @@ from tidegauge.checker.decide.methods.learning import LemmaLearning
 from tidegauge.checker.decide.methods.walks import Walks
 from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.options import SEARCH
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 
 # A model's size is its steps times the scalar cells in its state. The smallest shipped machine has about 15,000.
 TINY_MODEL_SIZE: Final = 10_000  # below this, a search takes less time than a proof
@@ -112,7 +112,7 @@ def can_use_history(check: BoundedCheck) -> bool:
 
 def asks_all_sizes_of_edit(check: BoundedCheck) -> bool:
     """It is an edited machine, whose proof for all sizes is to follow this check."""
-    return bool(check.spec and check.spec.method == SIZELESS and check.edits and not check.edits.is_unedited)
+    return bool(check.spec and check.spec.method == ALL_SIZES and check.edits and not check.edits.is_unedited)
 
 
 def has_other_policy(check: BoundedCheck | MachineCheck) -> bool:

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.rows import Block, Plan, Row
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.rows import Block, Plan, Row
 from tidegauge.checker.decide.methods import guessing, harsher
 from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.decide.plans.shared_rows import INDUCTION, build_sampling_plan
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
 
 
 def base_proof_had_auxiliaries(check: BoundedCheck) -> bool:
     """The design's proof has left guessed lemmas or added variables for this version to reuse."""
-    return check.earlier_notes is not None and check.earlier_notes.aids != NO_AUXILIARIES
+    return check.earlier_notes is not None and check.earlier_notes.auxiliaries != NO_AUXILIARIES
 
 
 def may_keep_written_lemmas(check: BoundedCheck) -> bool:

@@ -21,9 +21,9 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import Plan, Row
-from tidegauge.checker.decide.groups.spec_variants import with_fewest_replicas
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import Plan, Row
+from tidegauge.checker.decide.checks.spec_variants import with_fewest_replicas
 from tidegauge.checker.decide.methods.last_counterexample import load_last_counterexample, replay_last_counterexample
 from tidegauge.checker.decide.methods.sizes import all_sizes_proof, subchecks
 from tidegauge.checker.decide.plans.shared_rows import (

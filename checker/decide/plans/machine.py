@@ -20,16 +20,19 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker.decide.groups.diagnostics import (
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
+from tidegauge.checker.core.result.meaning import is_for_any_cluster
+from tidegauge.checker.decide.checks.diagnostics import (
     ClusterProofFailure,
     HarsherLemmasFound,
     HarsherLossFound,
     HistoryNeeded,
     ShortcutNeeded,
 )
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import Block, EndOfStage, Plan, Row
-from tidegauge.checker.decide.groups.spec_variants import states_cluster, with_fewest_replicas
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import Block, EndOfStage, Plan, Row
+from tidegauge.checker.decide.checks.spec_variants import states_cluster, with_fewest_replicas
 from tidegauge.checker.decide.methods import harsher, known_runs, recovery_all_sizes, searches, walks
 from tidegauge.checker.decide.methods.findings.undone import find_harsher_lemmas, look_for_harsher_loss, make_version
 from tidegauge.checker.decide.methods.sizes import (
@@ -68,11 +71,8 @@ from tidegauge.checker.decide.plans.shared_rows import (
     learning_row,
 )
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.bounds_table import least_bound_above
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
-from tidegauge.checker.spec.internal.meaning import is_for_any_cluster
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.checker.spec.bounds_table import least_bound_above
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 #: The largest bounds at which to look for actions, and the largest for which learned lemmas are likely to be general.
 _MAX_BOUND_FOR_ACTIONS: Final = 12

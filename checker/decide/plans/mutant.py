@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.rows import Block, Plan
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.rows import Block, Plan
 from tidegauge.checker.decide.plans.harsher import STUCK_VERSION
 from tidegauge.checker.decide.plans.shared_rows import BRIEF_SAMPLING, REPLAY_KNOWN_RUNS, SHORT_BFS
 

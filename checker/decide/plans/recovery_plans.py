@@ -18,8 +18,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.groups.rows import Block, Plan, Row
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.checks.rows import Block, Plan, Row
 from tidegauge.checker.decide.methods import recovery
 from tidegauge.checker.decide.methods.failed_induction import is_machine
 from tidegauge.checker.decide.methods.findings import prompt_runs
@@ -33,7 +33,7 @@ from tidegauge.checker.decide.plans.conditions import (
     unless,
 )
 from tidegauge.checker.decide.plans.shared_rows import GUESS_AT_LENGTH, GUESS_LEMMAS, INDUCTION, INDUCTION_WITH_HISTORY
-from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.recovery import recovery_of
 
 
 def assumes_reliable_messages(check: RecoveryCheck) -> bool:

@@ -9,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.rows import Condition, Plan, Row
+from tidegauge.checker.core.result.finding_kinds import COMPARED_REQUIREMENTS, Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import is_for_all_sizes, is_for_any_cluster
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.rows import Condition, Plan, Row
 from tidegauge.checker.decide.methods.findings import (
     bounded_verdicts,
     hidden_assumptions,
@@ -23,8 +25,6 @@ from tidegauge.checker.decide.methods.findings import (
     waiting_calls,
 )
 from tidegauge.checker.decide.plans import conclusion as c
-from tidegauge.checker.spec.internal.findings import COMPARED_REQUIREMENTS, Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, is_for_any_cluster
 
 #: Methods of the last two phases, each with the requirements that need it, and the conditions under which they do.
 _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]] = (

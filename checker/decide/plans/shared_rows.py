@@ -14,9 +14,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.group import Group
-from tidegauge.checker.decide.groups.rows import Block, Plan, Row
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.group import Group
+from tidegauge.checker.decide.checks.rows import Block, Plan, Row
 from tidegauge.checker.decide.methods import (
     action_coverage,
     guessing,

@@ -47,10 +47,10 @@ from tidegauge.checker.decide.proofs.claims import (
 )
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.symbolic import lifted_bounds
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
+from tidegauge.checker.spec.symbolic import lifted_bounds
 from tidegauge.model.errors import UsageError
 
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.result.certify.result import Certification
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.kafka.restrictions.design import collect_findings, gather_findings
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.toml_file import PROGRESS
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def finish_certification(proof: Certification) -> Result:

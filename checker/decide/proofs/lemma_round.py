@@ -18,11 +18,13 @@ from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Clock, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker.core.result.certify.round import LemmaRound
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.findings import Findings, attach_declarations
+from tidegauge.checker.core.result.meaning import caveats_of
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.core.result.result import Result
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.action_coverage import is_user_defined
 from tidegauge.checker.decide.methods.guessing import with_all_user_lemmas
 from tidegauge.checker.decide.methods.induction import InductionAttempt, find_dropped_lemmas
@@ -33,11 +35,9 @@ from tidegauge.checker.decide.proofs.harsher import search_harsher_versions
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.meaning import caveats_of
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.checker.spec.symbolic import fixed_fault_counts
 from tidegauge.model.errors import UsageError
 
 _MAX_FAILURES_SHOWN: Final = 4

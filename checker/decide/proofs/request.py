@@ -13,11 +13,11 @@ from functools import partial
 
 from tidegauge.checker.core.result.certify.result import Certification
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
-from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.checker.spec.proof import ALL_SIZES, SIZES
+from tidegauge.checker.spec.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.unbounded import UNBOUNDED
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def choose_proof(
@@ -38,7 +38,7 @@ def choose_proof(
         proof_spec = replace(proof_spec, invariants=other_names or proof_spec.invariants)
     fixed_bounds = {name for name, value in bounds.items() if value != UNBOUNDED}
     # Without a `[certify]` table, a spec that leaves its bounds to the checker asks for all sizes.
-    leaves_bounds_open = certify_table is None and (spec.method == SIZELESS or spec._is_unsized)
+    leaves_bounds_open = certify_table is None and (spec.method == ALL_SIZES or spec._is_unsized)
     is_bounded = certify_table.is_bounded if certify_table else not leaves_bounds_open
     given_sizes = fixed_bounds.intersection(SIZES)  # of the logs, records and epochs
     if not all_sizes and (is_bounded or given_sizes):

@@ -32,8 +32,8 @@ from tidegauge.checker.heuristics.learn.transition_system import Lemma, Transiti
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, INT, Key, Length, Path, Slot
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.step_invariants import rebuild_node
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.staging.step_invariants import rebuild_node
 
 #: A conjunction of atoms, as their numbers in ascending order. Atom `2n + 1` is the negation of atom `2n`.
 Cube: TypeAlias = tuple[int, ...]

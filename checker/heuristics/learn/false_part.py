@@ -13,8 +13,8 @@ from tidegauge.checker.heuristics.learn.source import LemmaWriter, tidy_conditio
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.evaluate import Memo, evaluate
-from tidegauge.model.language.internal.step_invariants import rebuild_node
 from tidegauge.model.language.protocol import Protocol, State
+from tidegauge.model.language.staging.step_invariants import rebuild_node
 
 _TrueConditions = dict[ex.Expr, None]
 

@@ -23,9 +23,9 @@ from typing import Final
 
 import numpy as np
 
+from tidegauge.checker.core.prove.guesses import Guess, LemmaTemplate
 from tidegauge.checker.heuristics.learn.batch_circuit import Array, CircuitEvaluator, true_lanes
 from tidegauge.checker.heuristics.learn.transition_system import TransitionSystem
-from tidegauge.checker.spec.internal.guesses import Guess, LemmaTemplate
 
 _MAX_SAMPLES_PER_INSTANCE: Final = 30_000
 

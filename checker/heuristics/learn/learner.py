@@ -36,8 +36,8 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Predicate, Protocol
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 #: If induction dropped fewer lemmas, the full search proves them as quickly as a repair would.
 _MIN_LEMMAS_TO_REPAIR: Final = 10

@@ -17,7 +17,7 @@ from tidegauge.checker.core.prove.circuit import Literal
 from tidegauge.checker.heuristics.learn.samples import Samples
 from tidegauge.checker.heuristics.learn.transition_system import Lemma, Transition, TransitionSystem
 from tidegauge.model.language.expr import Expr, Op, negate, walk
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 #: A guess can be derived from an earlier guess. This limits the number of steps in such a chain.
 _MAX_DEPTH: Final = 3

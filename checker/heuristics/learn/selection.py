@@ -27,6 +27,7 @@ import numpy as np
 
 from tidegauge.checker.base.cache import Cache
 from tidegauge.checker.core.prove.circuit import TRUE, Literal
+from tidegauge.checker.core.prove.guesses import Guess, LemmaTemplate
 from tidegauge.checker.core.prove.induction import InductionCertificate
 from tidegauge.checker.core.prove.places import is_library_code
 from tidegauge.checker.core.prove.rounds import list_unproved_lemmas
@@ -35,7 +36,6 @@ from tidegauge.checker.heuristics.learn.batch_circuit import Array, BatchCircuit
 from tidegauge.checker.heuristics.learn.guesses import TemplateGuesses
 from tidegauge.checker.heuristics.learn.samples import SamplePool
 from tidegauge.checker.heuristics.learn.transition_system import Transition, TransitionSystem
-from tidegauge.checker.spec.internal.guesses import Guess, LemmaTemplate
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 _SAMPLE_BLOCKS: Final = 512  # A block has 256 reachable states.

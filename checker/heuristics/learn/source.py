@@ -34,14 +34,14 @@ from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.domains import BOOL, INT, Field, Key, Map, Option, Record, Scalarset, Set, Slot
 from tidegauge.model.language.expr import Expr, Op, add, cells_read, choose, constant, negate
-from tidegauge.model.language.gaps import lowest
-from tidegauge.model.language.internal.messages import COPIES, Messages
-from tidegauge.model.language.internal.typed import DICT_FLAG
+from tidegauge.model.language.messages.messages import COPIES, Messages
+from tidegauge.model.language.missing_values import lowest
 from tidegauge.model.language.plain.compiling import compiled
 from tidegauge.model.language.plain.files import PLAIN, is_plain
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import show_expr
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.staging.functions import adding
+from tidegauge.model.language.values.typed import DICT_FLAG
 from tidegauge.model.sources import source_text
 
 _MAX_LEMMAS: Final = 10

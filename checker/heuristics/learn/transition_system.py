@@ -36,8 +36,8 @@ from tidegauge.checker.heuristics.learn.batch_circuit import (
 from tidegauge.checker.heuristics.learn.solver import CircuitSolver
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.step_invariants import rebuild_node
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import rebuild_node
 
 _RANDOM_STATE_COUNT = 16 * LANES  # the circuit evaluates `LANES` states at once
 #: The solver that compares conditions is replaced when it has encoded this many gates.

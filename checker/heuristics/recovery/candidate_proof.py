@@ -17,8 +17,8 @@ from pathlib import Path
 from tidegauge.checker.base.shapes import has_shape, read_object
 from tidegauge.checker.core.prove.recovery_proof import Plans
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.internal.recovery import recovery_of
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.recovery import recovery_of
 
 
 @dataclass(frozen=True)

@@ -36,6 +36,7 @@ from tidegauge.checker.base.limits import LimitReached, want_time
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
+from tidegauge.checker.core.prove.guesses import LemmaTemplate
 from tidegauge.checker.core.prove.induction import InductionCertificate
 from tidegauge.checker.core.prove.recovery_proof import PlanEffects
 from tidegauge.checker.core.prove.rounds import list_unproved_lemmas
@@ -55,10 +56,9 @@ from tidegauge.checker.heuristics.recovery.prompt_runs import PromptStateFinder
 from tidegauge.checker.heuristics.recovery.ranking_search import NoPlan, RankingSearch, RankProver
 from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec.internal.guesses import LemmaTemplate
 from tidegauge.model.language.calls.wording import name_step
-from tidegauge.model.language.internal.recovery import recovery_of
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.recovery import recovery_of
 
 #: A block has 256 sampled states.
 _SAMPLE_BLOCKS: Final = 512

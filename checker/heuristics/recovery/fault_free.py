@@ -27,8 +27,8 @@ from tidegauge.checker.heuristics.learn.transition_system import Transition, Tra
 from tidegauge.checker.heuristics.learn.walks import Walker
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.internal.recovery import Clause
 from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.recovery import Clause
 
 #: A random run has this many rounds, each of which offers every step this many times. A state takes an offered step if
 #: it is enabled.

@@ -26,7 +26,7 @@ from tidegauge.checker.heuristics.recovery.stuck_states import MAX_SEARCH_STATES
 from tidegauge.model.errors import UndecidedTraceError
 from tidegauge.model.language.calls.roles import DELIVERIES
 from tidegauge.model.language.expr import conjunction, negate
-from tidegauge.model.language.internal.recovery import Clause, recovery_of
+from tidegauge.model.language.recovery import Clause, recovery_of
 
 _TICKS: Final = 48
 _OFFERS_PER_TICK: Final = 10

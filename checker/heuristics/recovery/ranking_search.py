@@ -30,6 +30,7 @@ from functools import cached_property
 from typing import Final
 
 from tidegauge.checker.core.prove.circuit import TRUE, Literal
+from tidegauge.checker.core.prove.guesses import LemmaTemplate, guesses_as_source
 from tidegauge.checker.core.prove.recovery_proof import Plan, PlanEffects, rank_conditions
 from tidegauge.checker.heuristics.learn.atoms import Atoms
 from tidegauge.checker.heuristics.learn.batch_circuit import Array, CircuitEvaluator, pack_states, true_lanes
@@ -40,10 +41,9 @@ from tidegauge.checker.heuristics.learn.transition_system import Lemma, Transiti
 from tidegauge.checker.heuristics.learn.walks import Sample
 from tidegauge.checker.heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane
 from tidegauge.checker.heuristics.recovery.template_lemmas import TemplateLemmas
-from tidegauge.checker.spec.internal.guesses import LemmaTemplate, guesses_as_source
 from tidegauge.model.language.expr import FALSE
-from tidegauge.model.language.internal.recovery import recovery_of
 from tidegauge.model.language.protocol import Condition, Step
+from tidegauge.model.language.recovery import recovery_of
 
 #: A state from the solver may be unreachable, so it gets a shorter search for a plan than a sampled state does.
 _SHORT_SEARCH_STATES: Final = 3_000

@@ -29,8 +29,8 @@ from tidegauge.checker.heuristics.learn.walks import SampleBatch, Walker
 from tidegauge.checker.heuristics.recovery.fault_free import FaultFreeExplorer, extract_lane, group_into_families
 from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language.expr import negate
-from tidegauge.model.language.internal.recovery import recovery_of
 from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language.recovery import recovery_of
 
 #: The most states to search from the end of a run. If more are reachable, that end does not count as stuck.
 MAX_SEARCH_STATES: Final = 10_000

@@ -11,12 +11,12 @@ from typing import Final
 
 import numpy as np
 
+from tidegauge.checker.core.prove.guesses import Guess, LemmaTemplate
 from tidegauge.checker.heuristics.learn.atoms import BASE_COST
 from tidegauge.checker.heuristics.learn.batch_circuit import Array, count_true, pack_states
 from tidegauge.checker.heuristics.learn.guesses import TemplateGuesses
 from tidegauge.checker.heuristics.learn.proof_search import ProofSearch
 from tidegauge.checker.heuristics.learn.transition_system import Lemma
-from tidegauge.checker.spec.internal.guesses import Guess, LemmaTemplate
 from tidegauge.model.language.expr import negate
 
 #: A clause with one more literal is preferred only if it excludes this many times as many states.

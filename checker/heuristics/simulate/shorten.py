@@ -17,8 +17,8 @@ from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.checker.core.trace.completion import completed
 from tidegauge.checker.heuristics.width.idle_steps import without_idle
 from tidegauge.checker.options import Options
-from tidegauge.model.language.internal.step_invariants import over_steps
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.staging.step_invariants import over_steps
 
 MOST_STATES: Final = 2**20
 """The most states that are searched for a shorter trace: a moment's work."""

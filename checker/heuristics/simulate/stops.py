@@ -10,11 +10,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker.core.trace import Trace, replay
-from tidegauge.model.language.asking import moves
+from tidegauge.model.language.enabledness import moves
 from tidegauge.model.language.expr import FALSE, TRUE, Expr, conjunction, disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.recovery import Recovery
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, LivenessProperty, Predicate, Protocol
+from tidegauge.model.language.recovery import Recovery
 
 
 def with_stops(protocol: Protocol) -> Protocol:

@@ -40,7 +40,7 @@ from tidegauge.model.internal.seen import Caution, warn
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.expr import conjunction
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.messages import networks
+from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 SEARCHING: Final = "searching deeper"

@@ -24,6 +24,8 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final, cast
 
+from tidegauge.checker.core.prove.guesses import Auxiliaries, LemmaTemplate
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import ENOUGH_ASSIGNED
 from tidegauge.checker.kafka.machine.assumptions.changed_assumptions import (
     PROTECTED,
@@ -50,9 +52,7 @@ from tidegauge.checker.kafka.machine.proofs.history import load_guessed_lemmas
 from tidegauge.checker.kafka.machine.proofs.template_values import DISTINCT_BOUNDS
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.guesses import Aids, LemmaTemplate
-from tidegauge.checker.spec.internal.keys import (
+from tidegauge.checker.spec.keys import (
     CONTROLLER_STATE,
     DELETED_ENTRIES,
     ELECTION,
@@ -60,7 +60,7 @@ from tidegauge.checker.spec.internal.keys import (
     THIRD_PARTY,
     UNDOES_RECOVERY,
 )
-from tidegauge.checker.spec.internal.readings import LEAST_LOWERED, choose_lowered_bounds, is_reading
+from tidegauge.checker.spec.lowered_bounds import LEAST_LOWERED, choose_lowered_bounds, is_reading
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka.history import VARIABLES
@@ -69,8 +69,8 @@ from tidegauge.model.language import invariant
 from tidegauge.model.language.domains import Domain, Part, Range
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.internal.messages import COPIES, networks
 from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.messages.messages import COPIES, networks
 from tidegauge.model.language.protocol import Cell, Predicate, Protocol, State, Step
 
 if TYPE_CHECKING:
@@ -224,9 +224,9 @@ class MachineEdits:
         """Return the copy with an unknown number of brokers, or None if even its original has no proof for that."""
         return replace(self._source, is_any_cluster=True) if self._source_diff.original.has_any_cluster_proof else None
 
-    def with_auxiliaries(self, auxiliaries: Aids) -> MachineSource:
+    def with_auxiliaries(self, auxiliaries: Auxiliaries) -> MachineSource:
         """Return the copy with the history variables and auxiliary lemmas that a proof adds."""
-        return replace(self._source, aids=auxiliaries)
+        return replace(self._source, auxiliaries=auxiliaries)
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
         """Return the copy without the steps of these actions, unless they stop a broker.
@@ -278,7 +278,7 @@ class MachineEdits:
         if not self._source_diff.original.is_typed:
             return []
         source = self._source
-        mechanisms = build_lemma_mechanisms(self._pair, source.aids)
+        mechanisms = build_lemma_mechanisms(self._pair, source.auxiliaries)
         return [*LemmaTemplates(self._pair, self._find_distinct_types(), source.protocol(), mechanisms, is_extended)]
 
     def copies_records(self) -> bool:
@@ -307,7 +307,7 @@ class MachineEdits:
     def history(self, _state: State, /) -> Mapping[str, str]:
         """Return what a report calls each variable that proofs add."""
         names = {VISIBLE: "first committed"}
-        return names | VARIABLES if self._source.aids.has_history else names
+        return names | VARIABLES if self._source.auxiliaries.has_history else names
 
     # What a pass may hide
 

@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.search.exhaustive import confirmed
 from tidegauge.checker.core.trace import Trace, replay
@@ -24,10 +25,9 @@ from tidegauge.checker.kafka.machine.loading.source import (
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.restrictions.design import find_code_findings
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
-from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.proof import ALL_SIZES, CLUSTER
+from tidegauge.checker.spec.symbolic import fixed_fault_counts
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import step_text
 
@@ -55,7 +55,7 @@ def convert_to_machine(spec: Spec) -> Spec | None:
         quick_source=None,
         reachable=spec.reachable if expects_some_to_hold else (),  # only `holds` can be vacuous
         proof=None,
-        method=SIZELESS,
+        method=ALL_SIZES,
         document=replace(document, lines=lines),
         _is_unsized=False,
     )
@@ -84,7 +84,7 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
         outcome,
         invariants=tuple(verdicts),
         reached=tuple(map(convert_trace, outcome.reached)),
-        method=SIZELESS,
+        method=ALL_SIZES,
         reservations=(*outcome.reservations, *_list_unfinished_work(outcome)),
         _spec=shown_spec,
         _account=replace(outcome._account, guesses="", suggestion=None),  # a policy's file cannot hold lemmas

@@ -15,15 +15,15 @@ from tidegauge.checker.kafka.machine.loading.source import GivenPolicy, MachineS
 from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.machine.traits import MachineTraits
-from tidegauge.checker.spec.internal.keys import FEATURES, VARIANT
-from tidegauge.checker.spec.internal.traits import OtherRules
+from tidegauge.checker.spec.keys import FEATURES, VARIANT
 from tidegauge.checker.spec.toml_file import Document
+from tidegauge.checker.spec.traits import OtherRules
 from tidegauge.model.kafka.display.mistakes import mistake
 from tidegauge.model.kafka.properties import describe_crash_limit
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.ending import truncation_ends
 from tidegauge.model.language.protocol import Protocol
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.staging.functions import adding
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,7 @@ from tidegauge.checker.kafka.machine.policy_source import PolicySource, make_pol
 from tidegauge.checker.kafka.policy import POLICIES, swap_policy
 from tidegauge.checker.options import AUTO
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec.internal.keys import FEATURES
+from tidegauge.checker.spec.keys import FEATURES
 from tidegauge.checker.spec.protocol_source import unknown_code
 from tidegauge.checker.spec.toml_file import Document
 from tidegauge.model.errors import SourceLocation, TraceError

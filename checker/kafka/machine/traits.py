@@ -21,7 +21,7 @@ from tidegauge.checker.kafka.machine.edits import MachineEdits
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
 from tidegauge.checker.migrations.spec_keys import list_retired_restrictions
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec.internal.keys import (
+from tidegauge.checker.spec.keys import (
     DELETED_ENTRIES,
     DURABLE,
     LARGER_SIZES,
@@ -29,17 +29,17 @@ from tidegauge.checker.spec.internal.keys import (
     SHORTCUT,
     START,
 )
-from tidegauge.checker.spec.internal.traits import KeyLocator, Traits
-from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.checker.spec.proof import ALL_SIZES, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
+from tidegauge.checker.spec.traits import KeyLocator, Traits
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka.display.abridged import abridged
 from tidegauge.model.kafka.display.meanings import INVARIANT_SUMMARIES
 from tidegauge.model.kafka.fixed_bugs import BUG_SUMMARIES
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 class MachineTraits(Traits):
@@ -112,7 +112,7 @@ class MachineTraits(Traits):
         is_for_all_sizes = self.source.base.is_typed and not any(key in document.lines for key in size_keys)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
-            "method": SIZELESS if is_for_all_sizes else QUICK,
+            "method": ALL_SIZES if is_for_all_sizes else QUICK,
             INVARIANTS: [*vocabulary.invariants],
             PROGRESS: [RECOVERABILITY, *vocabulary.progress],
             "reachable": [*vocabulary.witnesses],

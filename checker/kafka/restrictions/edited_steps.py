@@ -12,9 +12,9 @@ from tidegauge.checker.core.prove.all_sizes.formulas import Formula
 from tidegauge.checker.core.prove.all_sizes.system import Step, System
 from tidegauge.checker.kafka.restrictions.paths import PathConditions
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.readings import LEAST_LOWERED
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.lowered_bounds import LEAST_LOWERED
+from tidegauge.checker.spec.symbolic import symbolic_form
 
 #: A step with more paths than this counts as not reached at any size.
 _MAX_PATHS: Final = 20_000

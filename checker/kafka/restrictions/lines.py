@@ -19,13 +19,13 @@ from types import FrameType
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.core.result.difference import REPLACES, Difference
-from tidegauge.checker.spec.internal.keys import START
+from tidegauge.checker.spec.keys import START
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language.internal.draft import require
-from tidegauge.model.language.internal.meanings import INITIAL
-from tidegauge.model.language.internal.source_location import watched_by
 from tidegauge.model.language.plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.staging.draft import require
+from tidegauge.model.language.staging.meanings import INITIAL
+from tidegauge.model.language.staging.source_location import watched_by
 from tidegauge.model.sources import source_text
 
 if TYPE_CHECKING:

@@ -36,7 +36,7 @@ from tidegauge.checker.core.result.difference import (
     Cause,
     Difference,
 )
-from tidegauge.checker.spec.internal.findings import Requirement
+from tidegauge.checker.core.result.finding_kinds import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.expr import Expr

@@ -16,6 +16,8 @@ from tidegauge.checker.base.shipped_files import shipped_name
 from tidegauge.checker.base.text import Style, agreeing, count_text, listed, steps_text
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker.core.result.finding_kinds import Effect, Finding, FindingKind
+from tidegauge.checker.core.result.meaning import gloss, name_project
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.result.result import PRECEDENCE, Result
 from tidegauge.checker.core.trace import Trace
@@ -35,8 +37,6 @@ from tidegauge.checker.report.labels import describe_kind
 from tidegauge.checker.report.meaning import list_footnotes
 from tidegauge.checker.report.runs import show_run
 from tidegauge.checker.report.verdicts import describe_verdict
-from tidegauge.checker.spec.internal.findings import Effect, Finding, FindingKind
-from tidegauge.checker.spec.internal.meaning import gloss, name_project
 from tidegauge.model.errors import ExitCode
 
 _AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST, Stopped.FIRST_FOUND)

@@ -14,10 +14,10 @@ from typing import Final
 from urllib.parse import quote, unquote
 
 from tidegauge.checker.base.shipped_files import shipped_name
+from tidegauge.checker.core.result.meaning import PROJECT_SPECS
 from tidegauge.checker.migrations.pages import list_name_digests, read_name_digest
 from tidegauge.checker.report.blocks import Block, Cell, Heading, Paragraph, Table
 from tidegauge.checker.report.folder import read_report
-from tidegauge.checker.spec.internal.meaning import PROJECT_SPECS
 
 _LABEL: Final = re.compile(r"<!-- spec (\S+) -->(?=\s*\Z)")
 _SHIPPED: Final = "shipped:"

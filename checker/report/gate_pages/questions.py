@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from typing import Final
 
 from tidegauge.checker.base.text import Style
+from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import Extent
 from tidegauge.checker.core.result.requirements import RequirementRow, Status
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.report.blocks import Block, Cell, Paragraph, Quoting, Table
-from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import Extent
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 _QUESTIONS: Final = {
     Requirement.PROPERTIES: "Does each checked property hold?",

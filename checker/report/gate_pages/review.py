@@ -18,6 +18,8 @@ from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.analysis.mutant_results import MutationReport
 from tidegauge.checker.commands.suite.digest import compute_digest, list_project_files
 from tidegauge.checker.commands.suite.gated import Gate
+from tidegauge.checker.core.result.finding_kinds import About, Effect, FindingKind
+from tidegauge.checker.core.result.meaning import Extent
 from tidegauge.checker.core.result.outcome import PROOF
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.options import SEARCH
@@ -40,9 +42,7 @@ from tidegauge.checker.report.gate_pages.design import describe_design, quote_sp
 from tidegauge.checker.report.gate_pages.questions import answer_questions
 from tidegauge.checker.report.gate_pages.review_runs import describe_runs, number_steps
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import About, Effect, FindingKind
-from tidegauge.checker.spec.internal.meaning import Extent
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.user_protocol import UserSource
 
 _STATUS_TEXTS: Final = {

@@ -19,7 +19,7 @@ from tidegauge.checker.explain.trace_text import counterexample_lines, failure_l
 from tidegauge.checker.report.blocks import Block, Code, Drawing, Heading, Paragraph, Picture, Quoting
 from tidegauge.checker.report.gate_pages.content import Entry
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.keys import SCENARIOS
+from tidegauge.checker.spec.keys import SCENARIOS
 
 #: A width at which no sentence is broken, since the browser does that.
 _ONE_LINE: Final = 100_000

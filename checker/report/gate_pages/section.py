@@ -12,6 +12,7 @@ from pathlib import Path
 
 from tidegauge.checker.base.text import Style, listed
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import Effect, FindingKind
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.options import SEARCH
 from tidegauge.checker.report.advice import advise_next_step, advise_on_failed_proof, explain_failed_proof
@@ -21,7 +22,6 @@ from tidegauge.checker.report.facts import Occasion, list_facts, summarise_assum
 from tidegauge.checker.report.gate_pages.content import Entry
 from tidegauge.checker.report.headline import explain_inconclusive
 from tidegauge.checker.report.verdicts import list_verdicts
-from tidegauge.checker.spec.internal.findings import Effect, FindingKind
 from tidegauge.checker.spec.wording import explaining
 
 

@@ -15,8 +15,8 @@ from types import CodeType, FrameType
 from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language.internal.draft import drafts
-from tidegauge.model.language.internal.source_location import is_client_file
+from tidegauge.model.language.staging.draft import drafts
+from tidegauge.model.language.staging.source_location import is_client_file
 
 _LRU_CACHE_TYPE: Final = type(lru_cache(len))
 

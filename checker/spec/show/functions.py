@@ -4,7 +4,7 @@ Which helpers such a part of the protocol uses depends on the spec. So `Listing`
 (it stages the part), traces the calls, and has a `Printer` turn each function into text. If `write` calls `append`,
 then `Listing.functions["write"]` has the texts of both, in that order. A function's key is its file, line and name.
 
-The `Printer` here copies the source as it is. Kafka's subclass, in `kafka/printer.py`, also removes dead branches and
+The `Printer` here copies the source as it is. Kafka's subclass, in `study/printer.py`, also removes dead branches and
 inlines helpers. If it inlined `append` into `write`, it would mark `append` as needless, and `Listing` would omit it.
 """
 

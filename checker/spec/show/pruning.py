@@ -1,7 +1,7 @@
 """Prints a function without the branches that a spec never takes, for `tidegauge show`.
 
 Kafka's model has an `if` wherever its versions differ. For one spec those conditions are constant, so `if has_epochs:
-a()` with `else: b()` can be shown as just `a()`. The subclass in `kafka/printer.py` says which expressions are
+a()` with `else: b()` can be shown as just `a()`. The subclass in `study/printer.py` says which expressions are
 constant.
 
 The source is edited as text, at the positions of its syntax tree, so that layout and comments survive. This expects

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from tidegauge.model.language.domains import Domain, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
-from tidegauge.model.language.internal.messages import SENDER, Kind, Messages
-from tidegauge.model.language.internal.subsets import Subsets
+from tidegauge.model.language.messages.messages import SENDER, Kind, Messages
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.values.subsets import Subsets
 
 
 @dataclass(frozen=True, slots=True)

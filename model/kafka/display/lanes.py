@@ -20,8 +20,8 @@ from tidegauge.model.kafka.display.phrases import epoch_starts, set_text
 from tidegauge.model.kafka.display.shipped import shipped
 from tidegauge.model.kafka.state import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
-from tidegauge.model.language.internal.trees import Members, MessagesSnapshot
 from tidegauge.model.language.show import Snapshot
+from tidegauge.model.language.values.trees import Members, MessagesSnapshot
 
 
 def lanes(

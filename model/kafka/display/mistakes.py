@@ -6,9 +6,9 @@ An example of such an explanation is "keeps m0, which B should truncate".
 from __future__ import annotations
 
 from tidegauge.model.language.evaluate import successors
-from tidegauge.model.language.internal.arguments import arguments_of
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Snapshot, sentence, snapshot
+from tidegauge.model.language.values.arguments import arguments_of
 
 # The actions in which a follower may truncate its log, and the prefixes of those in which it sends a request.
 _TRUNCATING = ("follow", "become_follower", "truncate", "ask_and_truncate", "fetch_diverging", "receive_divergence")

@@ -22,7 +22,7 @@ from tidegauge.model.kafka.display.messages import change_text
 from tidegauge.model.kafka.display.phrases import CONTROLLER, set_text
 from tidegauge.model.kafka.display.replication import answer_text
 from tidegauge.model.kafka.display.shipped import shipped
-from tidegauge.model.language.internal.network import InFlight, StepTest
+from tidegauge.model.language.messages.network import InFlight, StepTest
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import Snapshot
 

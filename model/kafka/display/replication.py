@@ -27,7 +27,7 @@ from tidegauge.model.kafka.display.phrases import (
     watermark,
 )
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
-from tidegauge.model.language.internal.network import Dropped
+from tidegauge.model.language.messages.network import Dropped
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 

@@ -13,7 +13,7 @@ from tidegauge.model.kafka.conditions import is_down
 from tidegauge.model.kafka.layout import layout, view_state
 from tidegauge.model.language import Number, Protocol, Truth, any_of
 from tidegauge.model.language.domains import Scalar
-from tidegauge.model.language.internal.records import Whereabouts
+from tidegauge.model.language.records import Whereabouts
 
 
 def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -> dict[str, Whereabouts]:

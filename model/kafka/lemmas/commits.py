@@ -28,7 +28,7 @@ from tidegauge.model.kafka.conditions import is_true_leader
 from tidegauge.model.kafka.lemmas.terms import Broker, Rules, View, each_broker, first_view, some_may_start
 from tidegauge.model.kafka.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language.internal.sizeless import for_each, is_symbolic, listed, numbered, other_replicas_rows
+from tidegauge.model.language.values.sizeless import for_each, is_symbolic, listed, numbered, other_replicas_rows
 
 
 @lemma

@@ -12,7 +12,7 @@ from tidegauge.model.kafka.lemmas.commits import keepers_of
 from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, minimum
-from tidegauge.model.language.internal.sizeless import key_count
+from tidegauge.model.language.values.sizeless import key_count
 
 
 @lemma

@@ -15,7 +15,7 @@ from tidegauge.model.kafka.conditions import is_enough, is_true_leader
 from tidegauge.model.kafka.lemmas.terms import Rules, each_broker, first_view, pairs, some_may_start
 from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
-from tidegauge.model.language.internal.sizeless import listed
+from tidegauge.model.language.values.sizeless import listed
 
 
 @lemma

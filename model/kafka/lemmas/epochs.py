@@ -12,7 +12,7 @@ from tidegauge.model.kafka.lemmas import structure
 from tidegauge.model.kafka.lemmas.terms import Rules, each_broker, some_may_start
 from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
-from tidegauge.model.language.internal.sizeless import numbered
+from tidegauge.model.language.values.sizeless import numbered
 
 
 @lemma

@@ -10,7 +10,7 @@ from __future__ import annotations
 from tidegauge.model.kafka.lemmas.terms import Rules, pairs
 from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
-from tidegauge.model.language.internal.sizeless import numbered
+from tidegauge.model.language.values.sizeless import numbered
 
 
 @lemma

@@ -37,7 +37,7 @@ from tidegauge.model.language import (
     protocol,
     where,
 )
-from tidegauge.model.language.internal.sizeless import is_same, listed
+from tidegauge.model.language.values.sizeless import is_same, listed
 
 
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:

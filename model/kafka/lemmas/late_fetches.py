@@ -32,7 +32,7 @@ from tidegauge.model.kafka.lemmas.terms import (
 )
 from tidegauge.model.kafka.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language.internal.sizeless import is_symbolic, listed, numbered
+from tidegauge.model.language.values.sizeless import is_symbolic, listed, numbered
 
 
 @lemma

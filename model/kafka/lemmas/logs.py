@@ -20,7 +20,7 @@ from tidegauge.model.kafka.layout import layout
 from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker, pairs
 from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, none, where
-from tidegauge.model.language.internal.sizeless import numbered
+from tidegauge.model.language.values.sizeless import numbered
 
 
 @lemma

@@ -14,8 +14,8 @@ from typing import Any, Final, NamedTuple
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import Truth, all_of
-from tidegauge.model.language.internal.source_location import definition
 from tidegauge.model.language.marks import Function
+from tidegauge.model.language.staging.source_location import definition
 
 ASSIGNED: Final = "assigned"
 MAY_LACK: Final = "may_lack"

@@ -15,7 +15,7 @@ from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.properties import log_start_in_range
 from tidegauge.model.kafka.state import Epoch, State
 from tidegauge.model.language import Number, Truth, all_of, any_of, first, implies, lemma, maximum, none, where
-from tidegauge.model.language.internal.sizeless import listed, numbered
+from tidegauge.model.language.values.sizeless import listed, numbered
 
 
 @lemma

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tidegauge.model.kafka.state import ReplicaState, State
 from tidegauge.model.language import Truth, all_of, implies, lemma, none
-from tidegauge.model.language.internal.sizeless import for_each
+from tidegauge.model.language.values.sizeless import for_each
 
 
 def list_replicas(state: State) -> list[ReplicaState]:

@@ -37,9 +37,9 @@ from tidegauge.model.kafka.lemmas.restated import MAY_LACK, Members, Terms
 from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, count, first, maximum, minimum, where
-from tidegauge.model.language.internal.draft import draft_of
-from tidegauge.model.language.internal.sizeless import Listed, for_each, joined_pairs, listed, numbered
-from tidegauge.model.language.internal.source_location import in_user_code
+from tidegauge.model.language.staging.draft import draft_of
+from tidegauge.model.language.staging.source_location import in_user_code
+from tidegauge.model.language.values.sizeless import Listed, for_each, joined_pairs, listed, numbered
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,8 +14,8 @@ from dataclasses import replace
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import DELIVERIES, StepRole
-from tidegauge.model.language.internal.recovery import Clause
 from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.recovery import Clause
 
 
 def restrict_to_prompt_runs(

@@ -43,12 +43,12 @@ from tidegauge.model.language.calls.roles import DerivedAction, StepRole
 from tidegauge.model.language.domains import Field
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, Clause, Recovery
-from tidegauge.model.language.internal.source_location import definition
-from tidegauge.model.language.internal.step_invariants import substitute_cells
-from tidegauge.model.language.internal.twins import Twins
 from tidegauge.model.language.protocol import Action, Course, Predicate, Protocol, Step
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.recovery import RECOVERABILITY, Clause, Recovery
+from tidegauge.model.language.staging.functions import adding
+from tidegauge.model.language.staging.source_location import definition
+from tidegauge.model.language.staging.step_invariants import substitute_cells
+from tidegauge.model.language.twins import Twins
 
 _SUMMARY: Final = "Once faults stop, the partition can get a leader, a full ISR with equal logs, and a committed write."
 _FINAL_WRITE: Final = "With a broker down, Kafka may need one more write before it commits a record."
@@ -511,7 +511,7 @@ def _is_own(action: Action, kafkas: Action | None) -> bool:
     Shipped actions and edited copies keep Kafka's marks. So does a replacement of Kafka's action `kafkas` if neither is
     fair, as with a crash.
     """
-    is_shipped = action.place and action.place.portable.startswith(("model/kafka/", "model/language/"))
+    is_shipped = action.place and action.place.portable.startswith(("model/kafka/", "model/study/", "model/language/"))
     return not (is_shipped or action._is_copied or (kafkas and not (kafkas.fairness or action.fairness)))
 
 

@@ -23,9 +23,9 @@ from typing import Final
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.messages import COPIES, RECEIVER, SENDER, networks
-from tidegauge.model.language.internal.step_invariants import substitute_cells, substitute_in_all
+from tidegauge.model.language.messages.messages import COPIES, RECEIVER, SENDER, networks
 from tidegauge.model.language.protocol import Cell, Protocol, Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells, substitute_in_all
 
 #: The messages that the model stores with the broker that has sent them, or that is to receive them.
 _SENT: Final = ("proposal", "late_fetch", "further_fetches")

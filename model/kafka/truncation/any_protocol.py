@@ -12,7 +12,7 @@ from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka.layout import get_rule
 from tidegauge.model.kafka.state import ReplicaState
 from tidegauge.model.language import declares, minimum
-from tidegauge.model.language.internal.draft import draft_of
+from tidegauge.model.language.staging.draft import draft_of
 
 #: The key under which the full model supplies its own version.
 FULL_TRUNCATION: Final = "_truncate_log"

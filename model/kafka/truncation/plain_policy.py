@@ -31,13 +31,13 @@ from tidegauge.model.kafka.truncation.policy import Cut
 from tidegauge.model.language import Map, MapValue, Number, Option, Range, Truth, evaluate
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT
-from tidegauge.model.language.internal.clashes import NO_CELL
-from tidegauge.model.language.internal.draft import Draft, Impossible, being_staged, drafts, located
-from tidegauge.model.language.internal.sources import Computed
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.plain.files import VALUE_CLASSES
 from tidegauge.model.language.plain.paths import fingerprint_effects
 from tidegauge.model.language.scalars import number
+from tidegauge.model.language.staging.clashes import NO_CELL
+from tidegauge.model.language.staging.draft import Draft, Impossible, being_staged, drafts, located
+from tidegauge.model.language.values.sources import Computed
 from tidegauge.model.user_code import definition, line_in
 
 # The number and the size of the random inputs for that comparison.

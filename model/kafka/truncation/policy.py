@@ -21,8 +21,8 @@ from tidegauge.model.errors import ModelError, reason_of
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, compare_fetch
 from tidegauge.model.language import MapValue, Number, Truth, where
-from tidegauge.model.language.internal.sizeless import is_symbolic, marked_unless
 from tidegauge.model.language.plain.files import USE_PLAIN, want_loaded
+from tidegauge.model.language.values.sizeless import is_symbolic, marked_unless
 from tidegauge.model.user_code import definition, line_in
 
 

@@ -14,7 +14,7 @@ from tidegauge.model.language.calls.roles import CALLS, DISK, PAUSE, WAITING_CAL
 from tidegauge.model.language.calls.steps import NETWORK, RUNTIME, StepWriter, list_kinds
 from tidegauge.model.language.calls.syntax import find_await, list_parameters, parse_at
 from tidegauge.model.language.calls.wording import number_repetition
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER
 from tidegauge.model.language.plain.files import PLAIN
 
 

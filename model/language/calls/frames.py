@@ -26,7 +26,7 @@ from tidegauge.model.language.calls.syntax import (
     list_read_names,
     walk_statements,
 )
-from tidegauge.model.language.internal.messages import COPIES, OVERTAKES, RECEIVER, SENDER
+from tidegauge.model.language.messages.messages import COPIES, OVERTAKES, RECEIVER, SENDER
 
 _TAKEN_FIELDS: Final = (SENDER, RECEIVER, COPIES, OVERTAKES, "payload")
 

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from typing import Any, TypeVar
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.internal.typed import Struct
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.values.typed import Struct
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 

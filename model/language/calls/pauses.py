@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tidegauge.model.language.calls.roles import PAUSE
-from tidegauge.model.language.internal.messages import COPIES, networks
+from tidegauge.model.language.messages.messages import COPIES, networks
 from tidegauge.model.language.protocol import Cell, Protocol
 
 

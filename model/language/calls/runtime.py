@@ -14,14 +14,8 @@ from tidegauge.model.language.calls.advice import REBOUND_TIMEOUT
 from tidegauge.model.language.calls.roles import CALLS, WAITING_CALLS, Call, DerivedAction, MessageRole, StepRole
 from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.clashes import any_occurs
-from tidegauge.model.language.internal.containers import copy_of
-from tidegauge.model.language.internal.draft import Impossible, drafts
-from tidegauge.model.language.internal.draft import require as require
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER, Messages
-from tidegauge.model.language.internal.source_location import definition, here
-from tidegauge.model.language.internal.typed import Struct, as_domain, domain_of
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Messages
 from tidegauge.model.language.plain.access import Method
 from tidegauge.model.language.plain.calls import call
 from tidegauge.model.language.plain.operators import truth
@@ -29,8 +23,14 @@ from tidegauge.model.language.plain.paths import both, fail_if, fold_condition, 
 from tidegauge.model.language.plain.values import in_each_case
 from tidegauge.model.language.protocol import Fairness
 from tidegauge.model.language.scalars import Truth
+from tidegauge.model.language.staging.clashes import any_occurs
+from tidegauge.model.language.staging.draft import Impossible, drafts
+from tidegauge.model.language.staging.draft import require as require
+from tidegauge.model.language.staging.source_location import definition, here
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import wrap
+from tidegauge.model.language.values.containers import copy_of
+from tidegauge.model.language.values.typed import Struct, as_domain, domain_of
 
 # As the file runs
 

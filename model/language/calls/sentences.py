@@ -10,10 +10,10 @@ from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.calls.roles import CALLS, DELIVERIES, Call, MessageRole, StepRole
 from tidegauge.model.language.calls.wording import format_call, name_action, name_step, name_written_step
 from tidegauge.model.language.evaluate import apply, enabled
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.internal.traffic import Letter, count_messages, name_endpoint, traffic
-from tidegauge.model.language.internal.trees import show_value, shown_message
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER
+from tidegauge.model.language.messages.traffic import Letter, count_messages, name_endpoint, traffic
 from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.values.trees import show_value, shown_message
 
 _TIMEOUTS: Final = {
     MessageRole.REQUEST: "The request stays in flight.",

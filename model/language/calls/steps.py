@@ -13,7 +13,7 @@ from tidegauge.model.language.calls.frames import Field, Frame, WaitingAction, i
 from tidegauge.model.language.calls.inlining import Wait, list_reached
 from tidegauge.model.language.calls.roles import CALLS, MESSAGE, DerivedAction, StepRole
 from tidegauge.model.language.calls.syntax import list_blocks, list_parameters, list_read_names, parse_at
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER
 
 #: The names under which derived code finds `runtime`, its network and the functions that it calls while it is staged.
 RUNTIME: Final = "__calls__"

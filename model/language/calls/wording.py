@@ -9,9 +9,9 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from tidegauge.model.language.calls.roles import MESSAGE, Call, MessageRole, StepRole
-from tidegauge.model.language.internal.arguments import without_keys
-from tidegauge.model.language.internal.messages import OVERTAKES, RECEIVER, SENDER
+from tidegauge.model.language.messages.messages import OVERTAKES, RECEIVER, SENDER
 from tidegauge.model.language.protocol import Action, Protocol, Step
+from tidegauge.model.language.values.arguments import without_keys
 
 #: A parameter with this ending is one of `lose_power`, in a step that crashes at `await disk()`.
 CRASH_ENDING: Final = "__"

@@ -23,18 +23,6 @@ from typing import Any, Final, NoReturn
 from tidegauge.model.advice import advice_on
 from tidegauge.model.errors import nearest
 from tidegauge.model.language.domains import INT, Option
-from tidegauge.model.language.internal.composites import Composite
-from tidegauge.model.language.internal.containers import (
-    MapValue,
-    MapWithCheckedKey,
-    RecordValue,
-    SequenceValue,
-    copy_of,
-)
-from tidegauge.model.language.internal.draft import drafts
-from tidegauge.model.language.internal.sets import SetValue
-from tidegauge.model.language.internal.sizeless import is_symbolic
-from tidegauge.model.language.internal.typed import DICT_FLAG, is_dict_of_flags
 from tidegauge.model.language.plain.files import VALUE_CLASSES
 from tidegauge.model.language.plain.functions import count_equal_items, find_index, first_item
 from tidegauge.model.language.plain.items import (
@@ -78,8 +66,20 @@ from tidegauge.model.language.plain.values import (
 )
 from tidegauge.model.language.quantifiers import maximum
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
+from tidegauge.model.language.staging.draft import drafts
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import term_of, wrap
+from tidegauge.model.language.values.composites import Composite
+from tidegauge.model.language.values.containers import (
+    MapValue,
+    MapWithCheckedKey,
+    RecordValue,
+    SequenceValue,
+    copy_of,
+)
+from tidegauge.model.language.values.sets import SetValue
+from tidegauge.model.language.values.sizeless import is_symbolic
+from tidegauge.model.language.values.typed import DICT_FLAG, is_dict_of_flags
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
 _INVALID_KEY: Final = "assigns to a key that is out of range", "Test the key with `if` first, or widen its type"

@@ -24,13 +24,7 @@ from types import BuiltinFunctionType, FunctionType, MethodType
 from typing import Any, Final
 
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language.internal.composites import record
-from tidegauge.model.language.internal.containers import MapValue
-from tidegauge.model.language.internal.draft import drafts, require
-from tidegauge.model.language.internal.message_values import KindValue
-from tidegauge.model.language.internal.methods import StrictMethods
-from tidegauge.model.language.internal.sizeless import current_path_condition
-from tidegauge.model.language.internal.typed import is_struct
+from tidegauge.model.language.messages.message_values import KindValue
 from tidegauge.model.language.plain.access import Method, refuse_change
 from tidegauge.model.language.plain.debugging import ignore_call, is_for_debugging
 from tidegauge.model.language.plain.files import PLAIN, VALUE_CLASSES, is_rewritten
@@ -53,6 +47,12 @@ from tidegauge.model.language.plain.values import (
     with_parts,
 )
 from tidegauge.model.language.quantifiers import all_of
+from tidegauge.model.language.staging.draft import drafts, require
+from tidegauge.model.language.values.composites import record
+from tidegauge.model.language.values.containers import MapValue
+from tidegauge.model.language.values.methods import StrictMethods
+from tidegauge.model.language.values.sizeless import current_path_condition
+from tidegauge.model.language.values.typed import is_struct
 
 #: These rearrange items without looking at them, so the items may be symbolic.
 _COMBINATORIC_FUNCTIONS: Final = (itertools.combinations, itertools.permutations, itertools.product)

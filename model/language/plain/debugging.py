@@ -10,10 +10,10 @@ from typing import Any
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.internal.seen import Caution, warn
-from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.plain.paths import fail_if, fingerprint_effects
 from tidegauge.model.language.plain.values import Either, in_each_case, is_none, is_number, split_none
 from tidegauge.model.language.scalars import Member
+from tidegauge.model.language.staging.source_location import here
 
 
 def ignore_call(*_arguments: Any, **_keywords: Any) -> None:

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.language.internal.source_location import definition
+from tidegauge.model.language.staging.source_location import definition
 
 PLAIN: Final = "tidegauge.model.plain"
 USE_PLAIN: Final = f"To write plain Python, add `from {PLAIN} import *` to the file"

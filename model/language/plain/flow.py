@@ -24,8 +24,6 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Final, NamedTuple, TypeAlias
 
-from tidegauge.model.language.internal.draft import Impossible, symbolic_draft
-from tidegauge.model.language.internal.source_location import raised_at
 from tidegauge.model.language.plain.calls import export_value, pending_plain_calls
 from tidegauge.model.language.plain.items import (
     MAX_ITEMS,
@@ -55,6 +53,8 @@ from tidegauge.model.language.plain.paths import (
     run_if,
 )
 from tidegauge.model.language.plain.values import Either, merge_branches
+from tidegauge.model.language.staging.draft import Impossible, symbolic_draft
+from tidegauge.model.language.staging.source_location import raised_at
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.loop_summary import run_turns
 from tidegauge.model.language.symbolic.scalars import Refused, term_of, wrap

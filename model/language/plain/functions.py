@@ -24,10 +24,6 @@ from operator import itemgetter
 from typing import Any, Final
 
 from tidegauge.model.language.domains import Range, Scalar, Set
-from tidegauge.model.language.internal.containers import MapValue, SequenceValue, copy_of
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.sets import SetValue, empty_set, full_set
-from tidegauge.model.language.internal.sizeless import is_symbolic
 from tidegauge.model.language.margins import compared
 from tidegauge.model.language.plain.files import VALUE_CLASSES
 from tidegauge.model.language.plain.items import (
@@ -68,8 +64,12 @@ from tidegauge.model.language.plain.values import (
 )
 from tidegauge.model.language.quantifiers import maximum, minimum
 from tidegauge.model.language.scalars import Member, Number, Truth, lift
+from tidegauge.model.language.staging.draft import symbolic_draft
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import COMPUTED, term_of, wrap
+from tidegauge.model.language.values.containers import MapValue, SequenceValue, copy_of
+from tidegauge.model.language.values.sets import SetValue, empty_set, full_set
+from tidegauge.model.language.values.sizeless import is_symbolic
 
 _SET_ADVICE: Final = (
     "Write {x for x in Domain if condition}, or a list, with [ ]. To change a set of the state, call add and discard"

@@ -29,11 +29,11 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.domains import Option
-from tidegauge.model.language.internal.composites import Composite
-from tidegauge.model.language.internal.draft import note_ambiguity, symbolic_draft
-from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.scalars import Number, Scalarlike, none
+from tidegauge.model.language.staging.draft import note_ambiguity, symbolic_draft
+from tidegauge.model.language.staging.source_location import here
 from tidegauge.model.language.symbolic.scalars import PYTHON, Refused, Value
+from tidegauge.model.language.values.composites import Composite
 
 RELATIONS: Final[dict[str, Callable[[Any, Any], Any]]] = {
     "Eq": operator.eq,

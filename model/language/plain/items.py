@@ -30,12 +30,7 @@ from typing import Any, Final, Literal, NamedTuple, NoReturn
 
 from tidegauge.model.language.domains import INT, Option, Scalar
 from tidegauge.model.language.formula import Binding
-from tidegauge.model.language.internal.containers import MapValue, SequenceValue
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.message_values import KindValue
-from tidegauge.model.language.internal.sets import SetValue, full_set
-from tidegauge.model.language.internal.sizeless import is_same, is_symbolic
-from tidegauge.model.language.internal.typed import as_domain, is_dict_of_flags
+from tidegauge.model.language.messages.message_values import KindValue
 from tidegauge.model.language.plain.paths import (
     DISABLED,
     both,
@@ -59,9 +54,14 @@ from tidegauge.model.language.plain.values import (
 )
 from tidegauge.model.language.quantifiers import all_of, any_of, implies
 from tidegauge.model.language.scalars import Scalarlike, Truth, as_truth, none
+from tidegauge.model.language.staging.draft import symbolic_draft
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.loops import Loop, Span, enumerate_range, quantify_loops
 from tidegauge.model.language.symbolic.scalars import every, term_of, wrap
+from tidegauge.model.language.values.containers import MapValue, SequenceValue
+from tidegauge.model.language.values.sets import SetValue, full_set
+from tidegauge.model.language.values.sizeless import is_same, is_symbolic
+from tidegauge.model.language.values.typed import as_domain, is_dict_of_flags
 
 MAX_ITEMS: Final = 10_000
 MISSING: Final[Any] = object()

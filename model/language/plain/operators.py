@@ -31,12 +31,7 @@ from functools import partial
 from typing import Any, Final
 
 from tidegauge.model.language.domains import Enum
-from tidegauge.model.language.internal.composites import Composite
-from tidegauge.model.language.internal.containers import MapValue, RecordValue, SequenceValue
-from tidegauge.model.language.internal.draft import drafts, note_choice, symbolic_draft
-from tidegauge.model.language.internal.message_values import KindValue, MessageValue
-from tidegauge.model.language.internal.sets import SetValue, empty_set
-from tidegauge.model.language.internal.sizeless import is_symbolic
+from tidegauge.model.language.messages.message_values import KindValue, MessageValue
 from tidegauge.model.language.plain.identity import RELATIONS
 from tidegauge.model.language.plain.items import (
     Item,
@@ -82,6 +77,11 @@ from tidegauge.model.language.plain.values import (
 )
 from tidegauge.model.language.quantifiers import all_of
 from tidegauge.model.language.scalars import Member, Number, Scalarlike, Truth, none
+from tidegauge.model.language.staging.draft import drafts, note_choice, symbolic_draft
+from tidegauge.model.language.values.composites import Composite
+from tidegauge.model.language.values.containers import MapValue, RecordValue, SequenceValue
+from tidegauge.model.language.values.sets import SetValue, empty_set
+from tidegauge.model.language.values.sizeless import is_symbolic
 
 _OPERATORS: Final[dict[str, Callable[..., Any]]] = {
     "Add": operator.add,

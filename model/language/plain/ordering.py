@@ -9,11 +9,11 @@ from __future__ import annotations
 from operator import is_
 from typing import Any, NoReturn
 
-from tidegauge.model.language.internal.composites import load
-from tidegauge.model.language.internal.containers import SequenceValue, copy_of
-from tidegauge.model.language.internal.sizeless import is_same, is_symbolic
 from tidegauge.model.language.plain.items import Items, list_zipped_items, map_items, quantify
 from tidegauge.model.language.plain.paths import refuse
+from tidegauge.model.language.values.composites import load
+from tidegauge.model.language.values.containers import SequenceValue, copy_of
+from tidegauge.model.language.values.sizeless import is_same, is_symbolic
 
 
 class SortedList(Items):

@@ -20,16 +20,16 @@ from typing import Any, Final, NoReturn
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.clashes import NO_CELL, Clash, Effect, Raised
-from tidegauge.model.language.internal.conditional import only_if
-from tidegauge.model.language.internal.draft import Impossible, drafts, known_so_far, require, symbolic_draft
-from tidegauge.model.language.internal.sizeless import is_symbolic
-from tidegauge.model.language.internal.source_location import here, instruction
-from tidegauge.model.language.internal.step_errors import may_hold
 from tidegauge.model.language.parts import Branch
 from tidegauge.model.language.scalars import Truth, as_truth
+from tidegauge.model.language.staging.clashes import NO_CELL, Clash, Effect, Raised
+from tidegauge.model.language.staging.conditional import only_if
+from tidegauge.model.language.staging.draft import Impossible, drafts, known_so_far, require, symbolic_draft
+from tidegauge.model.language.staging.source_location import here, instruction
+from tidegauge.model.language.staging.step_errors import may_hold
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import Refused, term_of, wrap
+from tidegauge.model.language.values.sizeless import is_symbolic
 
 #: What `run_if` returns for code that is never reached, or never gets to its end.
 DISABLED: Final[Any] = object()

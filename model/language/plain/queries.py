@@ -23,14 +23,14 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.internal.seen import Caution
-from tidegauge.model.language.internal.containers import MapValue
-from tidegauge.model.language.internal.source_location import here
 from tidegauge.model.language.plain import rewriting, runtime
 from tidegauge.model.language.plain.access import Method
 from tidegauge.model.language.plain.calls import call_language
 from tidegauge.model.language.plain.files import RUNTIME, is_rewritten
 from tidegauge.model.language.plain.functions import BUILT_IN
 from tidegauge.model.language.scalars import none
+from tidegauge.model.language.staging.source_location import here
+from tidegauge.model.language.values.containers import MapValue
 
 BUILT_IN_NAMES: Final = {function.__name__: function for function in BUILT_IN}
 _ABSENT_KEYS_WARNING: Final = (

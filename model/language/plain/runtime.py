@@ -8,7 +8,6 @@ to them by strings, so a helper that is renamed here must be renamed there too.
 
 from typing import NoReturn
 
-from tidegauge.model.language.internal.draft import drafts
 from tidegauge.model.language.plain.access import Target, augmented, entry, field, update
 from tidegauge.model.language.plain.calls import call
 from tidegauge.model.language.plain.debugging import check_format, check_printed, is_for_debugging
@@ -28,6 +27,7 @@ from tidegauge.model.language.plain.operators import (
 )
 from tidegauge.model.language.plain.paths import fingerprint_effects, refuse
 from tidegauge.model.language.plain.values import choose, concrete
+from tidegauge.model.language.staging.draft import drafts
 
 Slice = slice
 

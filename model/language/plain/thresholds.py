@@ -10,12 +10,12 @@ from __future__ import annotations
 from typing import Any
 
 from tidegauge.model.language.expr import constant
-from tidegauge.model.language.internal.containers import MapValue
-from tidegauge.model.language.internal.draft import symbolic_draft
 from tidegauge.model.language.margins import ComparisonKind, compared
 from tidegauge.model.language.plain.items import Items
 from tidegauge.model.language.plain.values import split_none
 from tidegauge.model.language.scalars import Number
+from tidegauge.model.language.staging.draft import symbolic_draft
+from tidegauge.model.language.values.containers import MapValue
 
 
 def note_threshold(lhs: Any, kind: ComparisonKind, rhs: Any, operand: int = 0) -> None:

@@ -29,12 +29,7 @@ from typing import Any, Final, NoReturn
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Map, Option, Range, Record, Sequence
-from tidegauge.model.language.internal.composites import Composite
-from tidegauge.model.language.internal.containers import MapValue, copy_of
-from tidegauge.model.language.internal.draft import Draft, drafts, symbolic_draft
-from tidegauge.model.language.internal.message_values import KindValue, MessageValue
-from tidegauge.model.language.internal.sets import SetValue
-from tidegauge.model.language.internal.sizeless import is_same, is_symbolic
+from tidegauge.model.language.messages.message_values import KindValue, MessageValue
 from tidegauge.model.language.plain.files import VALUE_CLASSES, is_rewritten
 from tidegauge.model.language.plain.paths import (
     DISABLED,
@@ -49,7 +44,12 @@ from tidegauge.model.language.plain.paths import (
 )
 from tidegauge.model.language.quantifiers import where
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
+from tidegauge.model.language.staging.draft import Draft, drafts, symbolic_draft
 from tidegauge.model.language.symbolic import terms as t
+from tidegauge.model.language.values.composites import Composite
+from tidegauge.model.language.values.containers import MapValue, copy_of
+from tidegauge.model.language.values.sets import SetValue
+from tidegauge.model.language.values.sizeless import is_same, is_symbolic
 
 _MAX_CASES: Final = 80
 _TEST_FOR_NONE: Final = "Test it first, as in `x is not None and x > 0`"

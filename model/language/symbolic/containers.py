@@ -25,9 +25,8 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.internal import containers, sets
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.source_location import here
+from tidegauge.model.language.staging.draft import symbolic_draft
+from tidegauge.model.language.staging.source_location import here
 from tidegauge.model.language.symbolic import loops
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.loops import Members, Span
@@ -42,6 +41,7 @@ from tidegauge.model.language.symbolic.scalars import (
     wrap,
 )
 from tidegauge.model.language.symbolic.terms import Op, Term
+from tidegauge.model.language.values import containers, sets
 
 
 def _is_never_negative(number: Term) -> bool:

@@ -27,8 +27,8 @@ from typing import Any, NamedTuple
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
-from tidegauge.model.language.internal.draft import Impossible
-from tidegauge.model.language.internal.source_location import here, instruction
+from tidegauge.model.language.staging.draft import Impossible
+from tidegauge.model.language.staging.source_location import here, instruction
 from tidegauge.model.language.symbolic import loops
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.loops import Loop, Span

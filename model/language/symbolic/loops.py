@@ -33,10 +33,9 @@ from types import FrameType, GeneratorType
 from typing import Any, Final
 
 from tidegauge.model.language.domains import Scalar, Set
-from tidegauge.model.language.internal.containers import copy_of
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.heap_snapshot import HeapSnapshot, make_root_reader
 from tidegauge.model.language.scalars import Scalarlike, none
+from tidegauge.model.language.staging.draft import symbolic_draft
+from tidegauge.model.language.staging.heap_snapshot import HeapSnapshot, make_root_reader
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import (
     COMPUTED,
@@ -51,6 +50,7 @@ from tidegauge.model.language.symbolic.scalars import (
 from tidegauge.model.language.symbolic.terms import Op, Term
 from tidegauge.model.language.syntax import bytecode
 from tidegauge.model.language.syntax.sites import starts_clause
+from tidegauge.model.language.values.containers import copy_of
 
 _USE_A_QUANTIFIER: Final = (
     "Give a generator expression directly to all_of, any_of, count, first, minimum or maximum, without [ ], * or "

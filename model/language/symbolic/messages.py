@@ -24,12 +24,12 @@ from itertools import product
 from typing import Any
 
 from tidegauge.model.language.domains import Range, Scalar
-from tidegauge.model.language.internal import message_values as cells
-from tidegauge.model.language.internal import pairs
-from tidegauge.model.language.internal.clashes import Misuse
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.message_values import Fields, Keys, count_copies_after_send
-from tidegauge.model.language.internal.messages import Kind, Messages
+from tidegauge.model.language.messages import message_values as cells
+from tidegauge.model.language.messages import pairs
+from tidegauge.model.language.messages.message_values import Fields, Keys, count_copies_after_send
+from tidegauge.model.language.messages.messages import Kind, Messages
+from tidegauge.model.language.staging.clashes import Misuse
+from tidegauge.model.language.staging.draft import symbolic_draft
 from tidegauge.model.language.symbolic import loops
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.containers import RecordValue

@@ -23,12 +23,12 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.internal.switches import UNSTAGED
 from tidegauge.model.language import scalars
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
-from tidegauge.model.language.internal import composites
-from tidegauge.model.language.internal.draft import symbolic_draft
-from tidegauge.model.language.internal.source_location import here
-from tidegauge.model.language.internal.subsets import Subsets
+from tidegauge.model.language.staging.draft import symbolic_draft
+from tidegauge.model.language.staging.source_location import here
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.terms import Op, Term
+from tidegauge.model.language.values import composites
+from tidegauge.model.language.values.subsets import Subsets
 
 #: Two of the values of `Value._origin`.
 COMPUTED = "computed"

@@ -24,15 +24,13 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set
-from tidegauge.model.language.internal.annotations import declared_by, flatten_parameters, with_messages
-from tidegauge.model.language.internal.draft import Impossible, being_staged, located
-from tidegauge.model.language.internal.message_values import network_actions
-from tidegauge.model.language.internal.source_location import definition
-from tidegauge.model.language.internal.subsets import Subsets
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
+from tidegauge.model.language.messages.message_values import network_actions
 from tidegauge.model.language.parts import Parameter
 from tidegauge.model.language.plain.files import is_rewritten
 from tidegauge.model.language.signature import compares_states, mechanisms_for
+from tidegauge.model.language.staging.draft import Impossible, being_staged, located
+from tidegauge.model.language.staging.source_location import definition
 from tidegauge.model.language.symbolic import messages as messages  # it registers its values
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.containers import RecordValue
@@ -49,6 +47,8 @@ from tidegauge.model.language.symbolic.scalars import (
     wrap,
 )
 from tidegauge.model.language.symbolic.terms import Op, Term
+from tidegauge.model.language.values.annotations import declared_by, flatten_parameters, with_messages
+from tidegauge.model.language.values.subsets import Subsets
 
 
 def bound(name: str, least: int) -> Any:

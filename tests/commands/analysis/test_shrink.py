@@ -16,9 +16,9 @@ from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.commands.analysis.shrink import Change, Shrunk, shrink
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.kafka.spec.source import SAFE
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Expectation, Spec, load_spec
+from tidegauge.checker.study.spec.source import SAFE
 from tidegauge.model.errors import ModelError, UsageError
 
 #: The least of each bound that is possible at all.

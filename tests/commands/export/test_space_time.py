@@ -27,7 +27,7 @@ from tidegauge.checker.explain.frames import timeline_of
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
 from tidegauge.model.language.evaluate import successors
-from tidegauge.model.language.internal.network import InFlight
+from tidegauge.model.language.messages.network import InFlight
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import differences, snapshot, to_json
 

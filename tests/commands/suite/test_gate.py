@@ -34,6 +34,7 @@ from tidegauge.checker.commands.suite import gate as gate_module
 from tidegauge.checker.commands.suite.gate import CheckResult, check_one, load_all, run_gate
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
 from tidegauge.checker.commands.suite.judgement import judge
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
 from tidegauge.checker.options import DEFAULTS
@@ -45,7 +46,6 @@ from tidegauge.checker.report.junit import junit
 from tidegauge.checker.report.layouts.markdown import escaped
 from tidegauge.checker.report.sarif import sarif
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation
 
@@ -213,10 +213,10 @@ def test_a_story_in_every_format(judged: Judgement, repository: Repository) -> N
     steps = result["codeFlows"][0]["threadFlows"][0]["locations"]
     assert len(steps) == 8
     assert steps[-1]["location"]["message"]["text"] == last
-    assert steps[-1]["location"]["physicalLocation"]["artifactLocation"]["uri"] == "model/kafka/roles/follower.py"
+    assert steps[-1]["location"]["physicalLocation"]["artifactLocation"]["uri"] == "model/study/roles/follower.py"
     (related,) = result["relatedLocations"]
     assert related["physicalLocation"]["artifactLocation"] == {
-        "uri": "model/kafka/roles/invariants.py",
+        "uri": "model/study/roles/invariants.py",
         "uriBaseId": "TIDEGAUGE",
     }
     (annotation,) = annotations_of(github_annotations(alone, repository))

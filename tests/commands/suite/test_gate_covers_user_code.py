@@ -10,7 +10,7 @@ from tiny_protocols import source
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.commands.suite.unused import unused_by
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.model.errors import UsageError
 

@@ -43,9 +43,9 @@ from tidegauge.checker.decide.store import recall
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, find_specs, share
-from tidegauge.model.kafka.staging.build import _assemble_and_stage
 from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.kafka.truncation.policy import Cut
+from tidegauge.model.study.staging.build import _assemble_and_stage
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
 OTHER_POLICY = "from tidegauge.model.kafka.truncation.policies.kip_101 import answer, cut\n"
@@ -104,7 +104,7 @@ def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
 
 @pytest.mark.slow
 def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
-    loading = "from tidegauge.model.kafka.extension.loader import load_policy\n"
+    loading = "from tidegauge.model.study.extension.loader import load_policy\n"
     loading += "def install(model): model.rules['truncation_policy'] = load_policy('my_policy.py')\n"
     written("loading.py", loading)
     written("my_policy.py", POLICY)
@@ -188,8 +188,8 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
         found = honest(name)
         return _cutting_to_the_high_watermark(found) if name == "kip-279" else found
 
-    monkeypatch.setattr("tidegauge.model.kafka.assembly.replication.load_policy", changed)
-    monkeypatch.setattr("tidegauge.model.kafka.staging.build.staged_once", _assemble_and_stage)
+    monkeypatch.setattr("tidegauge.model.study.assembly.replication.load_policy", changed)
+    monkeypatch.setattr("tidegauge.model.study.staging.build.staged_once", _assemble_and_stage)
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
     assert {name for name, kept in checked().items() if not kept} == uses

@@ -16,7 +16,7 @@ from tidegauge.checker import library
 from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_shipped, load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.errors import SpecError, TraceError
 
 pytest_plugins = ["pytester"]

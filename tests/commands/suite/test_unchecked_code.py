@@ -11,8 +11,8 @@ from machine_edits import ACKNOWLEDGES, FLAG, NEXT, after, project
 from stalls import BARRED, design
 
 from tidegauge.checker.commands.suite.unused import _find_uncallable_functions, unused_by
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.checker.spec.search import find_specs
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -20,7 +20,6 @@ from toy_traces import counter
 from walks import KIP_279, explorer_of, said, scripted, serving
 
 from tidegauge.checker.base.shipped_files import (
-    counterexamples_folder,
     locate_counterexamples,
 )
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
@@ -28,6 +27,7 @@ from tidegauge.checker.commands.web.server import LONGEST_QUESTION, Site
 from tidegauge.checker.commands.web.terminal import Terminal
 from tidegauge.checker.commands.web.view import View, view_of
 from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.trace_file import trace_path
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TidegaugeError, TraceError, UsageError
 from tidegauge.model.language import Map, Range, Scalarset, action, protocol, require
@@ -198,7 +198,7 @@ def test_what_is_in_the_way(terminal: Terminal) -> None:
     said(terminal, "4")
     assert "elect" not in said(terminal, "why")  # some of its steps are enabled
     why = " ".join(said(terminal, "why write").split())
-    assert "require(presumes_leadership(state, leader)) in model/kafka/roles/leader.py" in why
+    assert "require(presumes_leadership(state, leader)) in model/study/roles/leader.py" in why
 
 
 @pytest.mark.parametrize(
@@ -251,7 +251,7 @@ def test_a_script_walks_and_its_walk_is_a_trace(monkeypatch: pytest.MonkeyPatch)
 @pytest.mark.usefixtures("_elsewhere")
 def test_a_walk_to_a_violation_is_a_counterexample(monkeypatch: pytest.MonkeyPatch) -> None:
     assert scripted(monkeypatch, "kip-279-WeakIsr", "save mine.json").code == 0
-    shipped = counterexamples_folder() / "published-kip-279-WeakIsr.json"
+    shipped = trace_path("published-kip-279-WeakIsr")
     assert Path("mine.json").read_text("utf-8") == tidegauge("export", str(shipped), "--format", "json", "-o", "-").out
 
 

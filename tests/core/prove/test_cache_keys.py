@@ -329,7 +329,7 @@ def test_key_has_the_tool(key, module, function, argument, monkeypatch):
     [
         ("checker/core/prove/sat.py", True),
         ("model/language/expr.py", True),
-        ("model/kafka/roles/leader.py", False),
+        ("model/study/roles/leader.py", False),
     ],
 )
 def test_source_hashes_have(file, is_engine, monkeypatch):

@@ -26,8 +26,8 @@ from tidegauge.checker.core.prove.all_sizes.trees import HOLE, key_placeholder
 from tidegauge.checker.core.prove.answers import Proved, RecoveryNotProved
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.recovery import Clause, Recovery
 from tidegauge.model.language.protocol import Course
+from tidegauge.model.language.recovery import Clause, Recovery
 from tidegauge.model.language.symbolic import Form, bound
 
 SIZES = {"replicas": 3, "min_insync": 2, "log_size": 3, "records": 3}

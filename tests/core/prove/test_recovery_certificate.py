@@ -16,8 +16,8 @@ from tidegauge.model.errors import InternalError, UndecidedTraceError
 from tidegauge.model.language import Bool, Range, action, protocol, require
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.recovery import Clause, Recovery
 from tidegauge.model.language.protocol import Course, Predicate
+from tidegauge.model.language.recovery import Clause, Recovery
 
 RISE, SPEND, JUMP = range(3)
 PLANS = {(at, number): [(RISE,)] for at in (0, 1) for number in (0, 1)}

@@ -31,13 +31,13 @@ from tidegauge.checker.core.prove.smt import (
 from tidegauge.checker.core.prove.type_correct import TypeCorrect
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.protocol import kafka
-from tidegauge.model.kafka.variant import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, Option, Range, Record, Scalarset, Sequence
 from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Condition, Permutation, Protocol, State, Step
+from tidegauge.model.study.protocol import kafka
+from tidegauge.model.study.variant import NAMED_VARIANTS
 
 BUDGET = 10_000_000
 

@@ -33,8 +33,6 @@ from tidegauge.checker.core.prove.prover import SymmetryReport, prove_symmetry
 from tidegauge.checker.core.prove.refutation import Refutation, Renaming, plainest
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.protocol import kafka
-from tidegauge.model.kafka.variant import NAMED_VARIANTS
 from tidegauge.model.language import (
     Map,
     Member,
@@ -53,6 +51,8 @@ from tidegauge.model.language import (
 )
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.protocol import Action, Condition, Permutation, State, Step, Update
+from tidegauge.model.study.protocol import kafka
+from tidegauge.model.study.variant import NAMED_VARIANTS
 
 Replica: TypeAlias = Member
 

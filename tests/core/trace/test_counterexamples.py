@@ -4,19 +4,22 @@ import json
 
 import pytest
 
-from tidegauge.checker.base.shipped_files import counterexamples_folder
+from tidegauge.checker.base.shipped_files import list_counterexamples, locate_counterexamples
 from tidegauge.checker.commands.suite.counterexamples import expected_files, is_current, stored_specs, update
 from tidegauge.checker.core.trace import compact
-from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.core.trace.trace_file import load, trace_path
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TraceError
 
-FOLDER = counterexamples_folder()
-FILES = {path: (spec, name) for spec in stored_specs() for name, path in expected_files(spec, FOLDER).items()}
+FILES = {
+    path: (spec, name)
+    for spec in stored_specs()
+    for name, path in expected_files(spec, locate_counterexamples(spec.name)).items()
+}
 
 
 def test_there_is_one_for_every_expected_violation():
-    assert set(FOLDER.glob("*.json")) == set(FILES), "run make counterexamples"
+    assert set(list_counterexamples()) == set(FILES), "run make counterexamples"
 
 
 @pytest.mark.slow
@@ -40,7 +43,7 @@ def test_only_outdated_files_are_written(tmp_path):
 
 @pytest.mark.parametrize("change", [{"steps": 3}, {"steps": [[]]}, {"steps": ["x()"]}, {"start": 1}, {"loop": 99}])
 def test_a_damaged_file_is_refused(tmp_path, change):
-    document = json.loads((FOLDER / "published-kip-279-WeakIsr.json").read_bytes())
+    document = json.loads((trace_path("published-kip-279-WeakIsr")).read_bytes())
     (tmp_path / "t.json").write_text(json.dumps(document | change))
     with pytest.raises(TraceError):
         load(tmp_path / "t.json")

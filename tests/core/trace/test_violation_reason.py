@@ -11,11 +11,10 @@ import pytest
 from toy_traces import shortest
 
 from tidegauge.checker.base.shipped_files import (
-    counterexamples_folder,
     list_counterexamples,
 )
 from tidegauge.checker.core.trace.reason import Reason
-from tidegauge.checker.core.trace.trace_file import load
+from tidegauge.checker.core.trace.trace_file import load, trace_path
 from tidegauge.model.language import (
     Bool,
     Enum,
@@ -154,6 +153,6 @@ def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
 
 
 def test_a_shipped_condition_is_quoted_without_private_names():
-    trace = load(counterexamples_folder() / "brokers-acks-1-NoAcknowledgedLoss.json").trace
+    trace = load(trace_path("brokers-acks-1-NoAcknowledgedLoss")).trace
     assert re.search(r"\bkeeps\(", condition := trace.reason().condition)
     assert not re.search(r"\b_", condition)

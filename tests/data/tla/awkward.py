@@ -21,7 +21,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
-from tidegauge.model.language.internal.sizeless import in_turn
+from tidegauge.model.language.values.sizeless import in_turn
 
 Mood = Enum("Seq", ('"*)', "(*\\\n====", "größe"))
 Small = Range(0, 1)

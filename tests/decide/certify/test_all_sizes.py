@@ -28,15 +28,15 @@ from tidegauge.checker.decide.proofs.claims import certify_within_bounds
 from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.kafka.bounds_table import KafkaBounds
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_spec
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
-from tidegauge.model.kafka.assembly import replication
-from tidegauge.model.kafka.staging import build
-from tidegauge.model.language.internal import draft
 from tidegauge.model.language.marks import Role
+from tidegauge.model.language.staging import draft
 from tidegauge.model.language.symbolic import Refused
 from tidegauge.model.language.symbolic import draft as symbolic_draft
+from tidegauge.model.study.assembly import replication
+from tidegauge.model.study.staging import build
 
 LOSS, DIVERGENCE = BOTH = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 ONE = Options(workers=1)

@@ -10,7 +10,7 @@ from tidegauge.checker.core.result.certify.result import Status
 from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.symbolic import symbolic_form
 
 OF_FETCHES = {"late_fetches", "fetch_answers", "response_records", "empty_epoch"}
 

@@ -5,7 +5,7 @@ import pytest
 import tidegauge
 from tidegauge.checker.core.prove.induction import prove_inductive, with_consequences
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.kafka.releases import RELEASES
+from tidegauge.model.study.releases import RELEASES
 
 LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
 NAMES = ("replicas", "log_size", "records", "epochs", "crashes", "min_insync", "losses")

@@ -14,13 +14,13 @@ from tidegauge.checker.commands.suite import gate as suite
 from tidegauge.checker.commands.suite.proofs import judge_proof
 from tidegauge.checker.core.prove import rounds
 from tidegauge.checker.core.result.certify.result import Status
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.decide.methods.learning import LemmaLearning
 from tidegauge.checker.decide.proofs import claims
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.decide.proofs.finish import finish_certification
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

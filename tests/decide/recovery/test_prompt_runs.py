@@ -11,22 +11,22 @@ from typed_edits import project, redesign
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
+from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace.settled import SettledStates
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.diagnostics import PromptRunsSearched
 from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.decide.driver import prepare_conclusion
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.diagnostics import PromptRunsSearched
 from tidegauge.checker.decide.methods.findings.prompt_runs import search_each_version
 from tidegauge.checker.decide.outcome.lowered_runs import _overrules
 from tidegauge.checker.decide.plans.recovery_plans import PROMPT_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.errors import UndecidedTraceError
-from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.recovery import recovery_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -7,9 +7,9 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 
+from tidegauge.checker.core.prove.guesses import Atom, LemmaTemplate
 from tidegauge.checker.heuristics.learn import guesses
 from tidegauge.checker.heuristics.learn.batch_circuit import pack_states, true_lanes
-from tidegauge.checker.spec.internal.guesses import Atom, LemmaTemplate
 
 ATOMS = range(5)
 TEMPLATE = LemmaTemplate({}, "", [Atom(str(atom), "", is_new=True) for atom in ATOMS], [0], [(None, ATOMS)])

@@ -25,8 +25,8 @@ from tidegauge.checker.kafka.bounds_table import KafkaBounds
 from tidegauge.checker.kafka.machine.comparison import pair
 from tidegauge.checker.kafka.machine.originals import stamps
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.model.errors import ModelError
 from tidegauge.model.internal.switches import switched
 from tidegauge.model.language.marks import Role

@@ -18,7 +18,7 @@ from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language.evaluate import evaluate, successors
-from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.recovery import recovery_of
 from tidegauge.model.language.show import arguments_of, to_json
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

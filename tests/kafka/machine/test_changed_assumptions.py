@@ -20,13 +20,13 @@ from machine_edits import (
 from typed_edits import field
 
 from tidegauge.checker.core.result.difference import CHANGES
+from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.kafka.machine.assumptions.changed_assumptions import find_changed_assumptions
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.kafka.restrictions.steps import find_broken_assumptions
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -6,7 +6,7 @@ from typed_edits import action, net, project
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.symbolic import symbolic_form
 
 VOTE = """
 class Vote(Struct):

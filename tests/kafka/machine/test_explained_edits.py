@@ -26,7 +26,7 @@ from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.explain.frames import RECOVERY_ATTEMPT_HEADING, timeline_of_stored
 from tidegauge.checker.explain.trace_text import counterexample_lines
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.model.language.evaluate import enabled, evaluate, step_text
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import drawn_step

@@ -12,7 +12,7 @@ from source_tree import ROOT
 from typed_edits import SMALL, project, redesign
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.recovery import recovery_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -16,13 +16,13 @@ from tidegauge.checker.core.prove.all_sizes import goals
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
-from tidegauge.checker.decide.groups.spec_variants import add_auxiliaries
+from tidegauge.checker.core.prove.guesses import Auxiliaries
+from tidegauge.checker.decide.checks.spec_variants import add_auxiliaries
 from tidegauge.checker.kafka.machine.proofs import history
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.guesses import Aids
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.history import VARIABLES, note_step
 from tidegauge.model.kafka.lemmas.restated import TERMS
@@ -196,7 +196,7 @@ def test_its_twin_is_violated(name, most):
 
 @pytest.mark.slow
 def test_both_stagings_of_the_history_agree():
-    spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Aids(has_history=True))
+    spec = add_auxiliaries(load_spec(project("", spec="progress = []")), Auxiliaries(has_history=True))
     with room_for_depth(), sized_for_proofs():
         EncodingPair(
             System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol(), spec.all_bounds()

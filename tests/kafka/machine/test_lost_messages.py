@@ -12,7 +12,7 @@ from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.groups.rows import Row
+from tidegauge.checker.decide.checks.rows import Row
 from tidegauge.checker.decide.methods.findings import undone
 from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss

@@ -9,12 +9,12 @@ from command_line import tidegauge
 from source_tree import ROOT
 from typed_edits import CRASHES, NOTES, action, after, field, net, project, redesign
 
+from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.kafka.restrictions.design import describe_assumptions, design_of
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.meaning import assumption_of
+from tidegauge.checker.spec.choice import traits_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -9,10 +9,10 @@ from unjudged import check
 
 from tidegauge import Run
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.lanes import drawn
 

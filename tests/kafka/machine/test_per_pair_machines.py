@@ -13,6 +13,7 @@ from unjudged import check_protocol
 from tidegauge.checker.base.limits import room_for_depth
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.trace import trace_file
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
 from tidegauge.checker.kafka.machine.assumptions.locality import find_non_local_uses
@@ -20,9 +21,8 @@ from tidegauge.checker.kafka.machine.assumptions.party_rules import PartyRules
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.errors import SpecError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

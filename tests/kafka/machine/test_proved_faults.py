@@ -14,11 +14,13 @@ from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.core.result.meaning import is_for_any_cluster
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.diagnostics import ClusterStepFailed, ShortcutNeeded
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.diagnostics import ClusterStepFailed, ShortcutNeeded
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.methods import walks
 from tidegauge.checker.decide.methods.findings import undone
 from tidegauge.checker.decide.methods.induction import prove_by_induction
@@ -28,10 +30,8 @@ from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.harsher import symbolic_faults
 from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.options import Options
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.meaning import is_for_any_cluster
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.errors import ModelError
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

@@ -16,11 +16,11 @@ from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.kafka.recovery.goal import NO_LEADER
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
 from tidegauge.model.language.marks import Role
+from tidegauge.model.language.recovery import RECOVERABILITY, recovery_of
 
 pytestmark = pytest.mark.slow
 

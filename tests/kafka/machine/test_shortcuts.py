@@ -16,6 +16,7 @@ from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.prove.symbolic import arbitrary
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.decide.methods.findings.shortcuts import _list_specs_to_try
 from tidegauge.checker.decide.plans import conclusion
 from tidegauge.checker.kafka.machine.assumptions.shortcuts import outdates_isr_requests
@@ -23,9 +24,8 @@ from tidegauge.checker.kafka.machine.originals import rules as step_rules
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language import all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
 

@@ -11,8 +11,8 @@ from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.kafka.machine.originals.stamps import SMALL, STAMPED, UNSTAMPED
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.internal.switches import switched
 
 TINY = "progress = []\nbounds = { replicas = 2, log_size = 2, records = 2, epochs = 2 }"

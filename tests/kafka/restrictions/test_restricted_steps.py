@@ -8,11 +8,11 @@ from unjudged import check
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.kafka.restrictions.design import _find_replacements, design_of
 from tidegauge.checker.kafka.restrictions.steps import compare_steps
-from tidegauge.checker.kafka.spec.traits import KafkaTraits
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
+from tidegauge.checker.study.spec.traits import KafkaTraits
 from tidegauge.model.language import Range, action, protocol
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

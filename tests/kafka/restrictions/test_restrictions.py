@@ -280,7 +280,7 @@ def test_removing_an_action_with_a_shipped_late_mark_is_a_restriction_at_the_use
 
 
 def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
-    shipped = "from tidegauge.model.kafka.proofs.reductions import leads_old_epoch\n"
+    shipped = "from tidegauge.model.study.proofs.reductions import leads_old_epoch\n"
     code = f'{shipped}def install(model):\n    model.add(late("gone")(leads_old_epoch.function))'
     with pytest.raises(ModelError) as refused:
         load_spec(written(code)).protocol().reductions()

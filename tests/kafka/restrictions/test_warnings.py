@@ -4,11 +4,11 @@ import pytest
 from typed_edits import project
 
 from tidegauge.checker.core.result.difference import BLOCKS, WEAKENS, Difference
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.kafka.restrictions.design import collect_findings
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.findings import FindingKind
-from tidegauge.checker.spec.internal.meaning import assumption_of
 from tidegauge.model.errors import SourceLocation
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

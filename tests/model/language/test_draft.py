@@ -17,10 +17,10 @@ from tidegauge.model.language import (
     successors,
 )
 from tidegauge.model.language.expr import TRUE, Expr
-from tidegauge.model.language.internal.clashes import NO_CELL, Clash, Effect, Raised
-from tidegauge.model.language.internal.conditional import only_if, unguarded, unless_it_needs_its_guard
-from tidegauge.model.language.internal.draft import Draft, draft_of
 from tidegauge.model.language.show import to_json
+from tidegauge.model.language.staging.clashes import NO_CELL, Clash, Effect, Raised
+from tidegauge.model.language.staging.conditional import only_if, unguarded, unless_it_needs_its_guard
+from tidegauge.model.language.staging.draft import Draft, draft_of
 
 Digit = Range(0, 2)
 VARIABLES = {

@@ -331,7 +331,7 @@ def test_stored_states_list_messages(trace):
 
 def test_the_shipped_counterexample_shows_the_outdated_response_as_late():
     spec = load_spec("examples/unclean-recovery-outdated")
-    path = ROOT / "specs/examples/unclean-recovery-outdated.json"
+    path = ROOT / "specs/study/examples/unclean-recovery-outdated.json"
     stored = trace_file.load_within(path, spec, spec.protocol())
     assert len(stored.trace.steps) == spec.expect["NoAcknowledgedLoss"].steps
     assert trace_file.reread(trace_file.render(stored.trace, spec), spec).trace.states == stored.trace.states

@@ -31,8 +31,8 @@ from tidegauge.model.language import (
     step_text,
     when,
 )
-from tidegauge.model.language.internal.variables import warn_of_large_kinds
 from tidegauge.model.language.show import from_json, to_json
+from tidegauge.model.language.values.variables import warn_of_large_kinds
 
 Node, Number = Scalarset("Node", 2), Range(0, 3)
 Net = Messages(note=Record(sender=Node, receiver=Node, number=Number))

@@ -7,7 +7,7 @@ from plain_programs import compare, loaded, program
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import evaluate, invariant, protocol
-from tidegauge.model.language.internal.typed import domain_of
+from tidegauge.model.language.values.typed import domain_of
 from tidegauge.model.plain import Bool, Dict, Enum, Option, Range, Sequence, Set
 
 ERRORS = [domain_of(Literal["", "timeout", "fenced"]), Enum("Error", ("timeout", "", "fenced"))]

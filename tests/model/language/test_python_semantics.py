@@ -8,8 +8,8 @@ import tidegauge
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import Bool, Map, Option, Range, Record, Sequence, Set
-from tidegauge.model.language.internal.conditional import only_if
 from tidegauge.model.language.show import to_json
+from tidegauge.model.language.staging.conditional import only_if
 
 SMALL = Range(0, 2)
 ENTRY = Record(x=SMALL, up=Bool())

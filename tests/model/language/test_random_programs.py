@@ -10,7 +10,7 @@ from random_programs import BOOL, Program
 
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelError, ModelFault
-from tidegauge.model.language.internal.draft import draft_of
+from tidegauge.model.language.staging.draft import draft_of
 
 FILE = "<program>"
 NODE = tg.Scalarset("Node", 2)

@@ -12,7 +12,7 @@ from typed_edits import action as new_action
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language import Messages, Option, Range, Record, action, protocol
 from tidegauge.model.language.symbolic import Form, bound
 

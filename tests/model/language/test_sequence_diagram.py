@@ -14,12 +14,12 @@ from exports import CLERK, counting
 
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.kafka.display import replication
-from tidegauge.model.kafka.display.variants import draw_truncate
 from tidegauge.model.language.evaluate import step_text, successors
-from tidegauge.model.language.internal.arguments import individuals
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import drawn_step
+from tidegauge.model.language.values.arguments import individuals
+from tidegauge.model.study.display.variants import draw_truncate
 
 BROKERS = Variant(
     truncation="kip-279",

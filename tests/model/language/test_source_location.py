@@ -10,13 +10,13 @@ from typing import Any
 import pytest
 
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.kafka.roles import leader
 from tidegauge.model.language import Range, action, protocol
-from tidegauge.model.language.internal.source_location import returned_at
+from tidegauge.model.language.staging.source_location import returned_at
+from tidegauge.model.study.roles import leader
 
 
 def test_a_file_of_ours_reads_the_same_on_every_machine() -> None:
-    assert SourceLocation(leader.__file__, 29).portable == "model/kafka/roles/leader.py:29"
+    assert SourceLocation(leader.__file__, 29).portable == "model/study/roles/leader.py:29"
 
 
 @pytest.mark.parametrize("folder", ["model", "checker", "tests", "mine"])

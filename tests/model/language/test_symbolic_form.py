@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.symbolic_values import Meaning
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language import (
     Bool,
     Map,

@@ -10,8 +10,8 @@ from source_tree import ROOT
 
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import symbolic_form
 from translation.comparison import Formulas
 
 #: Loading stages the machine at these bounds, so small ones save time.

@@ -36,11 +36,11 @@ from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.prove.symbolic import arbitrary
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language.internal.source_location import definition as locate_definition
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.marks import Role
 from tidegauge.model.language.protocol import Predicate as Staged
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.staging.source_location import definition as locate_definition
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 from tidegauge.model.language.symbolic import Predicate
 
 

@@ -31,8 +31,8 @@ from tidegauge.checker.core.prove.all_sizes.system import Step
 from tidegauge.checker.core.prove.all_sizes.trees import Tree, map_leaves
 from tidegauge.checker.core.prove.answers import Proved, RecoveryNotProved
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.recovery import recovery_of
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.recovery import recovery_of
 from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
 Plan: TypeAlias = tuple[Step, ...]

@@ -50,7 +50,7 @@ from tidegauge.checker.core.prove.all_sizes.trees import (
 )
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.internal.messages import Messages
+from tidegauge.model.language.messages.messages import Messages
 from tidegauge.model.language.symbolic import Action, Case, Form, Op, Predicate
 from tidegauge.model.language.symbolic.draft import Check, Presumed
 from tidegauge.model.language.symbolic.scalars import member

@@ -31,14 +31,14 @@ from tidegauge.checker.core.result.certify.result import (
 from tidegauge.checker.core.search.exhaustive import searched, symmetry_report
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import InternalError, ModelError, ModelFault, SpecError, UsageError
 from tidegauge.model.language.domains import Length
 from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.expr import Expr, conjunction
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 #: States that the small search stores, unless the user gives another limit.
 SMALL_SEARCH: Final = 1_000_000

@@ -16,10 +16,10 @@ from dataclasses import dataclass, field
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.suggestion import Suggestion
+from tidegauge.checker.core.result.finding_kinds import Finding
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 

@@ -31,9 +31,9 @@ from tidegauge.checker.core.trace.execution import Execution
 from tidegauge.checker.core.trace.reason import deciding_paths, reason_for
 from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.calls.wording import name_step
-from tidegauge.model.language.internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Protocol, State
 from tidegauge.model.language.show import differences, show_state
+from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 _MAX_PRINTED_STEPS: Final = 20  # steps that are printed
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Scalarset
-from tidegauge.model.language.internal.messages import COPIES, RECEIVER, SENDER, networks
+from tidegauge.model.language.messages.messages import COPIES, RECEIVER, SENDER, networks
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 

@@ -11,7 +11,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field, replace
 
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.language.protocol import Protocol
 
@@ -55,7 +55,7 @@ class Scope:
             bounds=bound_values,
             rules=(spec.model_document(), spec.code),
             # With `method = "all-sizes"`, a spec leaves its bounds to the checker.
-            is_chosen=spec.document.data.get("method") == SIZELESS,
+            is_chosen=spec.document.data.get("method") == ALL_SIZES,
         )
 
     def __le__(self, other: Scope) -> bool:

@@ -25,8 +25,8 @@ from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.calls.roles import get_written_name
-from tidegauge.model.language.internal.recovery import Recovery, recovery_of
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
+from tidegauge.model.language.recovery import Recovery, recovery_of
 
 if TYPE_CHECKING:
     from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesCertificate

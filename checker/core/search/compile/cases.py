@@ -14,7 +14,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.expr import Expr, Op
-from tidegauge.model.language.internal.step_invariants import rebuild_node
+from tidegauge.model.language.staging.step_invariants import rebuild_node
 
 #: Pairs of a cell's number and its new value.
 Updates: TypeAlias = Sequence[tuple[int, Expr]]

@@ -28,8 +28,8 @@ from tidegauge.checker.core.search.progress.region import FairSteps, Region, reg
 from tidegauge.checker.core.search.progress.stored import StoredGraph
 from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.model.errors import InternalError, StaleTraceError
-from tidegauge.model.language.internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty
+from tidegauge.model.language.recovery import Recovery
 
 #: For a property that is violated, a counterexample with the size of its trap. For one that holds, a remark for the
 #: report, which is usually empty.

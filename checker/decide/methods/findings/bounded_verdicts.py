@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tidegauge.checker.base.verdict import Verdict
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, scope_text
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
+from tidegauge.checker.core.result.meaning import is_for_all_sizes, scope_text
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def mark_bounded_verdicts(conclusion: Conclusion) -> Iterator[Finding]:

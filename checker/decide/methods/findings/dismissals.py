@@ -13,8 +13,9 @@ from typing import NamedTuple
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.difference import GUARD, LOST_EFFECT, Key
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.findings.shortcuts import list_verdict_bounds
 from tidegauge.checker.decide.methods.findings.undone import (
     check_without_shortcuts,
@@ -25,8 +26,7 @@ from tidegauge.checker.decide.methods.findings.undone import (
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.restrictions.design import COMPARING, gather_findings
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.keys import ELECTION
+from tidegauge.checker.spec.keys import ELECTION
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.language.protocol import Predicate
 

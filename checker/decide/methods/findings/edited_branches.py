@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker.core.result.evidence.verdict import Evidence
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, has_storable_states
-from tidegauge.checker.decide.groups.recovery_check import RecoveryCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, has_storable_states
+from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.decide.methods.recovery import examine_end_of_run
 from tidegauge.checker.decide.methods.sampling import make_sampler
 from tidegauge.checker.kafka.copies import get_edits

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
-from tidegauge.checker.decide.groups.conclusion import Conclusion
+from tidegauge.checker.decide.checks.conclusion import Conclusion
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.restrictions.design import COMPARING, gather_findings, raise_bounds_above_constants
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
-from tidegauge.checker.spec.internal.readings import describe_readings
+from tidegauge.checker.spec.lowered_bounds import describe_readings
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 

@@ -19,12 +19,14 @@ from dataclasses import replace
 from tidegauge.checker.base.notes import report_partial_outcome
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.difference import BLOCKS, Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, Requirement
 from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import caveats_of
 from tidegauge.checker.core.trace.compact import run_of
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.diagnostics import CodeCompared
-from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.diagnostics import CodeCompared
+from tidegauge.checker.decide.checks.rows import Plan
 from tidegauge.checker.decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.restrictions.design import (
@@ -35,9 +37,7 @@ from tidegauge.checker.kafka.restrictions.design import (
     raise_bounds_above_constants,
 )
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec.internal.findings import Finding, Requirement
-from tidegauge.checker.spec.internal.keys import ANY_CRASH
-from tidegauge.checker.spec.internal.meaning import caveats_of
+from tidegauge.checker.spec.keys import ANY_CRASH
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.language import expr as ex

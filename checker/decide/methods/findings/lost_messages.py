@@ -17,21 +17,21 @@ from typing import Final
 
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import declaration_advice, line_in_own_file
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace import Trace, compact
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker.decide.checks.rows import Plan
 from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
-from tidegauge.checker.decide.groups.rows import Plan
 from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
 from tidegauge.checker.kafka.copies import find_edits, get_edits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.keys import RELIABLE
-from tidegauge.checker.spec.internal.meaning import declaration_advice, line_in_own_file
+from tidegauge.checker.spec.keys import RELIABLE
 from tidegauge.model.errors import TraceError
-from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.recovery import recovery_of
 
 #: The lossy protocol has extra actions that drop a message, and their names begin with this.
 _LOSS_ACTION_PREFIX: Final = "lose "

@@ -12,19 +12,19 @@ from typing import Final
 from tidegauge.checker.base.cache import code_hash, key_of
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
 from tidegauge.checker.core.result.evidence.verdict import Evidence
+from tidegauge.checker.core.result.finding_kinds import Finding, Requirement, leave_open
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.diagnostics import PromptRunsSearched
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
-from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.diagnostics import PromptRunsSearched
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker.decide.checks.rows import Plan
 from tidegauge.checker.decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.decide.methods.recovery import reproduce_within_bounds
 from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.spec.internal.findings import Finding, Requirement, leave_open
-from tidegauge.checker.spec.internal.readings import describe_readings
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
+from tidegauge.checker.spec.lowered_bounds import describe_readings
+from tidegauge.model.language.recovery import RECOVERABILITY, recovery_of
 
 #: The random runs let time pass only a few times as often as this.
 _LONGEST_TIMER: Final = 16

@@ -10,19 +10,19 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tidegauge.checker.base.text import listed
+from tidegauge.checker.core.result.finding_kinds import Finding, Requirement, leave_open
+from tidegauge.checker.core.result.meaning import is_for_all_sizes
 from tidegauge.checker.core.result.outcome import Proviso
-from tidegauge.checker.decide.choose_plan import leaves_bounds_open
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.diagnostics import UnreachedThresholds
-from tidegauge.checker.decide.groups.spec_variants import (
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.diagnostics import UnreachedThresholds
+from tidegauge.checker.decide.checks.spec_variants import (
     states_cluster,
 )
+from tidegauge.checker.decide.choose_plan import leaves_bounds_open
 from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, Requirement, leave_open
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes
 from tidegauge.checker.spec.proof import CLUSTER
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def check_thresholds(conclusion: Conclusion) -> Iterator[UnreachedThresholds | Finding]:

@@ -29,21 +29,21 @@ from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.difference import WEAKENS, Difference
 from tidegauge.checker.core.result.evidence.scope import Scope
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import scope_text
 from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, has_storable_states
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, has_storable_states
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.findings.stuck_states import spec_above_edited_constants
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.restrictions.design import COMPARING
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.keys import RESTRICTS
-from tidegauge.checker.spec.internal.meaning import scope_text
+from tidegauge.checker.spec.keys import RESTRICTS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelFault, SourceLocation
 from tidegauge.model.language import expr as ex
@@ -52,7 +52,7 @@ from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.staging.functions import adding
 
 if TYPE_CHECKING:
     from tidegauge.checker.core.prove.all_sizes.proof import Induction

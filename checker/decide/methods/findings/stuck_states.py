@@ -17,14 +17,16 @@ from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopp
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
 from tidegauge.checker.core.prove.circuit import TooWide
 from tidegauge.checker.core.result.difference import Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import cluster_text
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace.compact import run_of
-from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, RECOVERY_TITLE, Checklist, show_final_stage
-from tidegauge.checker.decide.groups.conclusion import NOT_CHECKED, Conclusion
-from tidegauge.checker.decide.groups.diagnostics import ClusterViolated, RecoveryModelError
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS, RecoveryCheck
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import bounds_table_of, derive_spec
+from tidegauge.checker.decide.checks.checklist import CAVEATS_TITLE, RECOVERY_TITLE, Checklist, show_final_stage
+from tidegauge.checker.decide.checks.conclusion import NOT_CHECKED, Conclusion
+from tidegauge.checker.decide.checks.diagnostics import ClusterViolated, RecoveryModelError
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS, RecoveryCheck
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker.decide.methods.harsher import MANY_CRASHES, VersionResult, check_version
 from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.decide.outcome.wording import describe_cluster_violation
@@ -32,15 +34,13 @@ from tidegauge.checker.kafka.copies import find_edits, get_edits
 from tidegauge.checker.kafka.lowered import lower_for_requirements
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import cluster_text
-from tidegauge.checker.spec.internal.readings import LARGEST_SEARCHED
-from tidegauge.checker.spec.internal.symbolic import fixed_fault_counts
-from tidegauge.checker.spec.proof import CLUSTER, COUNTS, SIZELESS, SIZES
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.lowered_bounds import LARGEST_SEARCHED
+from tidegauge.checker.spec.proof import ALL_SIZES, CLUSTER, COUNTS, SIZES
+from tidegauge.checker.spec.symbolic import fixed_fault_counts
 from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS
 from tidegauge.model.errors import ModelFault, SourceLocation
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def decide_recovery(conclusion: Conclusion, plan: Plan) -> Iterator[RecoveryModelError]:
@@ -83,7 +83,7 @@ def spec_above_edited_constants(spec: Spec) -> Spec | None:
     """Return a machine's spec with longer logs and more crashes, or None if the user has chosen its bounds."""
     edits = find_edits(spec)
     # Only the method "all-sizes" lets the checker choose other bounds.
-    if not edits or spec.method != SIZELESS:
+    if not edits or spec.method != ALL_SIZES:
         return None
     bounds = bounds_table_of(spec).for_stuck_states(edits.largest_number())
     if edits.may_count():

@@ -16,12 +16,14 @@ from typing import Final
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.difference import Difference
-from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.diagnostics import HarsherLemmasFound, HarsherLossFound
-from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE, MachineCheck
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, list_user_properties
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement, leave_open
+from tidegauge.checker.core.result.meaning import is_for_all_sizes, scope_text
+from tidegauge.checker.decide.checks.checklist import CAVEATS_TITLE, Checklist
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.diagnostics import HarsherLemmasFound, HarsherLossFound
+from tidegauge.checker.decide.checks.machine import MAX_SEARCHED_SIZE, MachineCheck
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, list_user_properties
 from tidegauge.checker.decide.methods.harsher import VersionResult, check_version, replay_at
 from tidegauge.checker.decide.methods.learning import learned_lemmas_as_python
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
@@ -31,13 +33,11 @@ from tidegauge.checker.kafka.lowered import lower_for_requirements
 from tidegauge.checker.kafka.machine.originals.description import Undoing
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement, leave_open
-from tidegauge.checker.spec.internal.keys import SHORTCUT
-from tidegauge.checker.spec.internal.meaning import is_for_all_sizes, scope_text
-from tidegauge.checker.spec.internal.readings import is_reading
+from tidegauge.checker.spec.keys import SHORTCUT
+from tidegauge.checker.spec.lowered_bounds import is_reading
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
+from tidegauge.model.language.recovery import RECOVERABILITY, recovery_of
 
 _SHORTCUTS: Final = (Requirement.SHORTCUTS,)
 _EXTRA_MESSAGE: Final = Undoing(

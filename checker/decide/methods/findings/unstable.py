@@ -8,17 +8,17 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker.core.result.difference import WEAKENS, Difference
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.compact import run_of
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.findings.undone import list_sizes
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.keys import UNDOES_RECOVERY
+from tidegauge.checker.spec.keys import UNDOES_RECOVERY
 from tidegauge.checker.spec.protocol_source import prints_aside
 
 if TYPE_CHECKING:

@@ -13,18 +13,18 @@ from tidegauge.checker.base.limits import optional_work
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.result.account import LISTED
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace import Trace, compact
 from tidegauge.checker.core.trace.compact import run_of, sort_step_arguments
+from tidegauge.checker.decide.checks.conclusion import Conclusion
 from tidegauge.checker.decide.choose_plan import needing_search
-from tidegauge.checker.decide.groups.conclusion import Conclusion
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.expectations import VIOLATED_BY
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import ModelFault, TraceError
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 
 def warn_of_unused_runs(conclusion: Conclusion) -> Iterator[Finding]:

@@ -10,19 +10,19 @@ from collections.abc import Iterator
 
 from tidegauge.checker.base.text import count_text, listed
 from tidegauge.checker.core.result.difference import Difference
-from tidegauge.checker.decide.groups.checklist import CAVEATS_TITLE, Checklist
-from tidegauge.checker.decide.groups.conclusion import Conclusion
-from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import derive_spec
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement, leave_open
+from tidegauge.checker.decide.checks.checklist import CAVEATS_TITLE, Checklist
+from tidegauge.checker.decide.checks.conclusion import Conclusion
+from tidegauge.checker.decide.checks.machine import MAX_SEARCHED_SIZE
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import derive_spec
 from tidegauge.checker.decide.methods.findings.undone import list_holding, overturn_verdict
 from tidegauge.checker.decide.methods.harsher import check_version
 from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement, leave_open
-from tidegauge.checker.spec.internal.keys import SHORTCUT
-from tidegauge.checker.spec.internal.readings import LARGEST_SEARCHED, is_reading
+from tidegauge.checker.spec.keys import SHORTCUT
+from tidegauge.checker.spec.lowered_bounds import LARGEST_SEARCHED, is_reading
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
 from tidegauge.model.internal.numbers import find_numbers
 from tidegauge.model.language.calls.roles import WAITING_CALLS

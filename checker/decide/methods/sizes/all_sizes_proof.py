@@ -14,22 +14,22 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 
 from tidegauge.checker.base.observer import Clock
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
 from tidegauge.checker.core.result.evidence.verdict import InductiveProof
-from tidegauge.checker.decide.groups.diagnostics import (
+from tidegauge.checker.decide.checks.diagnostics import (
     ShortcutNeeded,
     SizesRefused,
     SizeStepFailed,
     UntranslatableLemma,
 )
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import MethodResult, Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import MethodResult, Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.action_coverage import actions_with_user_code
 from tidegauge.checker.decide.methods.findings import shortcuts
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
-from tidegauge.checker.spec.internal.symbolic import protocol_for_induction
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.symbolic import protocol_for_induction
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import evaluate
 

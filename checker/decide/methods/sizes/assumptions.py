@@ -36,8 +36,16 @@ from tidegauge.checker.core.prove.all_sizes.system import Step
 from tidegauge.checker.core.prove.all_sizes.trees import LENGTH, Tree, leaves
 from tidegauge.checker.core.result.difference import BLOCKS, REMOVES, Difference, Key
 from tidegauge.checker.core.result.evidence.scope import Scope
-from tidegauge.checker.decide.groups.diagnostics import ClusterAssumption
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.core.result.finding_kinds import (
+    COMPARED_REQUIREMENTS,
+    Finding,
+    FindingKind,
+    Requirement,
+    leave_open,
+)
+from tidegauge.checker.core.result.meaning import cluster_text, scope_text
+from tidegauge.checker.decide.checks.diagnostics import ClusterAssumption
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.findings.dismissals import Dismissible, list_dismissible, may_be_excluded
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.lowered import lower_for_requirements
@@ -50,22 +58,14 @@ from tidegauge.checker.kafka.restrictions.design import (
 )
 from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import (
-    COMPARED_REQUIREMENTS,
-    Finding,
-    FindingKind,
-    Requirement,
-    leave_open,
-)
-from tidegauge.checker.spec.internal.keys import START
-from tidegauge.checker.spec.internal.meaning import cluster_text, scope_text
-from tidegauge.checker.spec.internal.readings import is_reading
+from tidegauge.checker.spec.keys import START
+from tidegauge.checker.spec.lowered_bounds import is_reading
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
 if TYPE_CHECKING:
-    from tidegauge.checker.decide.groups.machine import MachineCheck
+    from tidegauge.checker.decide.checks.machine import MachineCheck
 
 #: The solver's budget for one step. What it does not show within that counts as a difference.
 _SOLVER_BUDGET: Final = 1_000_000

@@ -23,8 +23,10 @@ from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.prove.places import is_library_code
 from tidegauge.checker.core.result.evidence.verdict import Evidence, InductiveProof
-from tidegauge.checker.decide.groups.bounded import BoundedCheck, Faulty
-from tidegauge.checker.decide.groups.diagnostics import (
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import cluster_text
+from tidegauge.checker.decide.checks.bounded import BoundedCheck, Faulty
+from tidegauge.checker.decide.checks.diagnostics import (
     ClaimsDropped,
     ClusterAssumption,
     ClusterProofFailure,
@@ -34,9 +36,9 @@ from tidegauge.checker.decide.groups.diagnostics import (
     ClusterViolated,
     HistoryNeeded,
 )
-from tidegauge.checker.decide.groups.machine import MAX_SEARCHED_SIZE, MachineCheck
-from tidegauge.checker.decide.groups.rows import MethodResult, Plan, Row
-from tidegauge.checker.decide.groups.spec_variants import (
+from tidegauge.checker.decide.checks.machine import MAX_SEARCHED_SIZE, MachineCheck
+from tidegauge.checker.decide.checks.rows import MethodResult, Plan, Row
+from tidegauge.checker.decide.checks.spec_variants import (
     BOUNDS_ERRORS,
     derive_spec,
     for_search_only,
@@ -52,8 +54,6 @@ from tidegauge.checker.decide.outcome.wording import name_action
 from tidegauge.checker.kafka.copies import find_edits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
-from tidegauge.checker.spec.internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER, COUNTS
 
 if TYPE_CHECKING:

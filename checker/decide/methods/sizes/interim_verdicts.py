@@ -14,10 +14,10 @@ from tidegauge.checker.base.notes import report_partial_outcome
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.result.evidence.verdict import Evidence
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.groups.checklist import RECOVERY_TITLE
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.recovery_check import RECOVERY_ERRORS
-from tidegauge.checker.decide.groups.rows import Plan
+from tidegauge.checker.decide.checks.checklist import RECOVERY_TITLE
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.recovery_check import RECOVERY_ERRORS
+from tidegauge.checker.decide.checks.rows import Plan
 from tidegauge.checker.decide.methods.learning import learned_lemmas_as_python
 
 

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final
 
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import MethodResult, Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import MethodResult, Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, derive_spec
 from tidegauge.checker.decide.methods.harsher import MANY_CRASHES, check_version
 from tidegauge.checker.decide.methods.sizes.clusters import is_inductive, search_for_loss
 from tidegauge.checker.decide.outcome.lowered_runs import report_lowered_run
-from tidegauge.model.language.internal.recovery import RECOVERABILITY
+from tidegauge.model.language.recovery import RECOVERABILITY
 
 _TITLE: Final = "Searching with lowered numbers"
 

@@ -28,15 +28,15 @@ from tidegauge.checker.core.prove.all_sizes.proof import ProofGuidance
 from tidegauge.checker.core.prove.all_sizes.recorded import read_records
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker.core.prove.all_sizes.system import System
-from tidegauge.checker.decide.groups.spec_variants import add_auxiliaries, list_proved_undoings, may_rely_on_shortcuts
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES, Auxiliaries
+from tidegauge.checker.decide.checks.spec_variants import add_auxiliaries, list_proved_undoings, may_rely_on_shortcuts
 from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.kafka.copies import find_edits, get_edits
 from tidegauge.checker.kafka.machine.proofs.history import with_history
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES, Aids
-from tidegauge.checker.spec.internal.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.checker.spec.symbolic import induction_protocol_at, symbolic_form
 from tidegauge.model.language.protocol import Protocol, Step
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ def start_proof(
     clock: Clock,
     solver: SolverContext,
     certify_lemmas: bool = True,
-    auxiliaries: Aids = NO_AUXILIARIES,
+    auxiliaries: Auxiliaries = NO_AUXILIARIES,
     undone: Collection[str] | None = None,
 ) -> AllSizesAttempt:
     """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.

@@ -13,11 +13,11 @@ from dataclasses import replace
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.evidence.verdict import InductiveProof
+from tidegauge.checker.core.result.meaning import is_for_any_cluster
 from tidegauge.checker.core.result.outcome import InvariantOutcome
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import MethodResult, Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, derive_spec
-from tidegauge.checker.spec.internal.meaning import is_for_any_cluster
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import MethodResult, Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, derive_spec
 
 
 def list_standard_verdicts(check: MachineCheck) -> list[InvariantOutcome]:

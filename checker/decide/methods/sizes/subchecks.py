@@ -17,10 +17,10 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from tidegauge.checker.core.result.evidence.verdict import Evidence
-from tidegauge.checker.decide.groups.diagnostics import CoveredActions
-from tidegauge.checker.decide.groups.machine import MachineCheck
-from tidegauge.checker.decide.groups.rows import Plan
-from tidegauge.checker.decide.groups.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
+from tidegauge.checker.decide.checks.diagnostics import CoveredActions
+from tidegauge.checker.decide.checks.machine import MachineCheck
+from tidegauge.checker.decide.checks.rows import Plan
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, for_search_only, with_fewest_replicas
 from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
 from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.methods.walks import Walks, adopt_violation

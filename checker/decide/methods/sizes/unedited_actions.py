@@ -21,8 +21,8 @@ from tidegauge.checker.core.prove.all_sizes.outline import SystemDigests
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.kafka.copies import find_edits
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
-from tidegauge.checker.spec.internal.symbolic import symbolic_form
+from tidegauge.checker.spec.choice import traits_of
+from tidegauge.checker.spec.symbolic import symbolic_form
 
 _CACHE_KIND: Final = "outlines"
 

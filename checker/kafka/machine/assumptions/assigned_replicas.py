@@ -15,15 +15,15 @@ from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declare
 from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker.kafka.machine.originals.description import CONTROLLER, ActionKind
 from tidegauge.checker.kafka.machine.originals.rules import Breach
-from tidegauge.checker.spec.internal.keys import FORBIDDEN
+from tidegauge.checker.spec.keys import FORBIDDEN
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED, Terms
 from tidegauge.model.language import Truth, all_of, count, invariant, protocol
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.source_location import definition
-from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.marks import Function, PredicateFunction
 from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.staging.source_location import definition
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 ENOUGH_ASSIGNED: Final = "EnoughReplicasAssigned"
 

@@ -46,13 +46,13 @@ from tidegauge.checker.kafka.machine.originals.rules import (
     new_records_have_new_ids,
 )
 from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
-from tidegauge.checker.spec.internal.keys import ELECTION, START
+from tidegauge.checker.spec.keys import ELECTION, START
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
 from tidegauge.model.language.calls.roles import StepRole
-from tidegauge.model.language.internal.messages import networks
-from tidegauge.model.language.internal.step_invariants import StepInvariant, substitute_cells
+from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant, substitute_cells
 
 _INVENTION: Final = "invention"
 #: The rule that a step gives a protected variable the original's value.

@@ -24,10 +24,10 @@ from itertools import chain, pairwise, product
 from tidegauge.checker.kafka.machine.comparison.cells import assignments_of, reset_value
 from tidegauge.checker.kafka.machine.comparison.in_flight import MessageSlot
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.internal.pairs import append_message, choose_cells, has_message, remove_messages
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER
+from tidegauge.model.language.messages.pairs import append_message, choose_cells, has_message, remove_messages
 from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 #: A channel's contents, oldest first. Each slot has the values of one message's cells.
 _Slots = list[Sequence[ex.Expr]]

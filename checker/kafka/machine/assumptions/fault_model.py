@@ -20,6 +20,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from tidegauge.checker.base.text import agreeing, listed
+from tidegauge.checker.core.result.meaning import in_flight_text
 from tidegauge.checker.core.trace.stuck import conjuncts
 from tidegauge.checker.kafka.machine.comparison.actors import is_time
 from tidegauge.checker.kafka.machine.comparison.cells import (
@@ -38,19 +39,18 @@ from tidegauge.checker.kafka.machine.originals.description import (
     ActionKind,
     Role,
 )
-from tidegauge.checker.spec.internal.meaning import in_flight_text
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
 from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.internal.message_values import network_actions
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER, Kind, networks
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, recovery_of
-from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.messages.message_values import network_actions
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language.protocol import Cell, Protocol, Step
+from tidegauge.model.language.recovery import RECOVERABILITY, recovery_of
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 
 class FaultModel:

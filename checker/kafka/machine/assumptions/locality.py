@@ -37,6 +37,7 @@ from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.circuit import Literal
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker.core.result.finding_kinds import Requirement
 from tidegauge.checker.core.trace.stuck import conjuncts
 from tidegauge.checker.kafka.machine.assumptions.channels import consumes_message, fills_channel, may_change_channel
 from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
@@ -67,14 +68,13 @@ from tidegauge.checker.kafka.machine.originals.description import (
     ActionKind,
 )
 from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
-from tidegauge.checker.spec.internal.findings import Requirement
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.pauses import list_last_slots
 from tidegauge.model.language.calls.roles import CALLS, StepRole
-from tidegauge.model.language.internal.messages import RECEIVER
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.messages.messages import RECEIVER
 from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 #: Why a receiver cannot see all of these messages.
 _ERASED: Final = {

@@ -41,9 +41,9 @@ from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.kafka.machine.originals.description import Role
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER
 from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 #: The sorts of fact. Each is named by the variable that a spec lists under `restricts` to allow inventing one.
 RECORD: Final = "next_record"

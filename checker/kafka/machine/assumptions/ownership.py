@@ -17,6 +17,7 @@ from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.formulas import Formula
 from tidegauge.checker.core.prove.all_sizes.system import Step, System
 from tidegauge.checker.core.prove.all_sizes.trees import LENGTH
+from tidegauge.checker.core.result.finding_kinds import COMPARED_REQUIREMENTS, Requirement
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import stage_assignment
 from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker.kafka.machine.comparison.actors import list_roles
@@ -29,7 +30,6 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Role,
 )
 from tidegauge.checker.kafka.restrictions.paths import make_index
-from tidegauge.checker.spec.internal.findings import COMPARED_REQUIREMENTS, Requirement
 
 #: The original's variables that no rule on steps reads. A test compares this with the rules.
 IGNORED_BY_RULES: Final = frozenset(

@@ -22,11 +22,11 @@ from tidegauge.checker.kafka.machine.comparison.cells import assignments_of, cel
 from tidegauge.checker.kafka.machine.comparison.parties import Parties
 from tidegauge.checker.kafka.machine.originals.description import CONTROLLER
 from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
-from tidegauge.checker.spec.internal.keys import CONTROLLER_STATE, MERGED_REQUEST, THIRD_PARTY
+from tidegauge.checker.spec.keys import CONTROLLER_STATE, MERGED_REQUEST, THIRD_PARTY
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole
-from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 _SPLIT_THE_STEP: Final = (
     "A step can ask one party, and a broker only if a parameter names it. Move this use to an action of its own, "

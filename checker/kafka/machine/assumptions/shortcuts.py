@@ -31,6 +31,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from typing import Any, NamedTuple, cast
 
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.kafka.machine.comparison.cells import (
     assignments_of,
     cells_of,
@@ -50,15 +51,14 @@ from tidegauge.checker.kafka.machine.originals.rules import (
     keeps_isr_requests,
     remembers_fenced_members,
 )
-from tidegauge.checker.spec.internal.findings import FindingKind
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.internal.messages import networks
-from tidegauge.model.language.internal.step_invariants import StepInvariant, substitute_cells
 from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.staging.step_invariants import StepInvariant, substitute_cells
 
 
 class Shortcut(NamedTuple):

@@ -31,10 +31,10 @@ from tidegauge.model.language import Truth, all_of, implies, invariant, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Bool
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.internal.messages import SENDER
-from tidegauge.model.language.internal.recovery import recovery_of
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.messages.messages import SENDER
 from tidegauge.model.language.protocol import Action, Condition, Predicate, Protocol, Step
+from tidegauge.model.language.recovery import recovery_of
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 _MARK: Final = "partition__recovered"
 

@@ -27,10 +27,10 @@ from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_poss
 from tidegauge.checker.kafka.machine.originals.description import ActionKind, Original, Role
 from tidegauge.checker.kafka.machine.originals.rules import Breach
 from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
-from tidegauge.checker.spec.internal.keys import DELETED_ENTRIES
+from tidegauge.checker.spec.keys import DELETED_ENTRIES
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 _USES_PADDING: Final = "use an entry without testing that it is not below the log start"
 

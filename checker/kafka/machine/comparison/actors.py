@@ -21,9 +21,9 @@ from tidegauge.checker.kafka.machine.originals.description import (
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.domains import Scalar
-from tidegauge.model.language.internal.messages import RECEIVER
-from tidegauge.model.language.internal.typed import Time
+from tidegauge.model.language.messages.messages import RECEIVER
 from tidegauge.model.language.protocol import Action, Protocol, Step
+from tidegauge.model.language.values.typed import Time
 
 _BROKER: Final = "Broker"
 #: What takes a step of `by=Time`. It is no party, and owns nothing.

@@ -13,9 +13,9 @@ from typing import NamedTuple
 from tidegauge.checker.core.trace.execution import stage_again
 from tidegauge.model.errors import InternalError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.draft import BlockStart, Draft
-from tidegauge.model.language.internal.source_location import is_language
 from tidegauge.model.language.protocol import Cell, Protocol, Step
+from tidegauge.model.language.staging.draft import BlockStart, Draft
+from tidegauge.model.language.staging.source_location import is_language
 
 
 class Assignment(NamedTuple):

@@ -42,9 +42,9 @@ from tidegauge.checker.kafka.machine.originals.description import (
 )
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Range, Scalar
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER, Kind, networks
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language.protocol import Cell, Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 # The model stores no partition epoch. In its place, this flag says that an ISR request's epochs are still current.
 _STANDS: Final = "replicas.proposal.stands"

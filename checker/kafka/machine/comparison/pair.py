@@ -53,9 +53,9 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole, get_written_name
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.internal.step_invariants import substitute_cells
-from tidegauge.model.language.internal.twins import Twins
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
+from tidegauge.model.language.twins import Twins
 from tidegauge.model.user_code import run, written_in_language
 
 

@@ -20,9 +20,9 @@ from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_poss
 from tidegauge.checker.kafka.machine.originals.description import CONTROLLER, Role
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole
-from tidegauge.model.language.internal.messages import RECEIVER, SENDER
-from tidegauge.model.language.internal.step_invariants import substitute_cells
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER
 from tidegauge.model.language.protocol import Cell, Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 
 class Parties:

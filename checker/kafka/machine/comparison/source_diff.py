@@ -23,8 +23,8 @@ from typing import Any, NamedTuple
 from tidegauge.checker.core.trace.execution import describe_value
 from tidegauge.checker.kafka.machine.comparison.renaming import find_renamed_locals, to_comparable_text
 from tidegauge.checker.kafka.machine.originals.stamps import original_of
-from tidegauge.checker.spec.internal.one_line import join_source_lines
-from tidegauge.checker.spec.internal.readings import LEAST_LOWERED
+from tidegauge.checker.spec.lowered_bounds import LEAST_LOWERED
+from tidegauge.checker.spec.one_line import join_source_lines
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.internal.numbers import find_numbers
 from tidegauge.model.language.calls.roles import WAITING_CALLS, get_written_name

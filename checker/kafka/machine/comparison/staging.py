@@ -18,7 +18,7 @@ from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCT
 from tidegauge.model.internal.switches import UNSTAGED, switched
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Action, Protocol, Step
-from tidegauge.model.language.staging import protocol
+from tidegauge.model.language.staging.functions import protocol
 
 _CACHE_KIND: Final = "originals"
 

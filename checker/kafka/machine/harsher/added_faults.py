@@ -15,8 +15,8 @@ from typing import Any, Final, NamedTuple
 from tidegauge.checker.kafka.machine.originals.description import Original, Simplification, Treatment
 from tidegauge.model.language import all_of, any_of, copy_of, require, reset, when
 from tidegauge.model.language.domains import Scalar
-from tidegauge.model.language.internal.draft import draft_of
 from tidegauge.model.language.marks import ActionFunction, Function
+from tidegauge.model.language.staging.draft import draft_of
 
 
 class DesignParts(NamedTuple):

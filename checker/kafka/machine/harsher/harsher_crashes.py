@@ -12,8 +12,8 @@ from tidegauge.checker.kafka.machine.comparison.rewriting import add_variable, w
 from tidegauge.checker.kafka.machine.originals.description import Role
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Map
-from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Condition, Protocol
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 _FLOOR: Final = "log_start__on_disk"
 _LOWERING: Final = "crash__lower_log_start"

@@ -17,8 +17,8 @@ from tidegauge.checker.kafka.machine.harsher.added_faults import derive_fault
 from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss
 from tidegauge.model.language import require
 from tidegauge.model.language.domains import Map, Record
-from tidegauge.model.language.internal.draft import symbolic_draft
 from tidegauge.model.language.marks import ActionFunction, Function
+from tidegauge.model.language.staging.draft import symbolic_draft
 from tidegauge.model.language.symbolic import BINDERS, Op, Refused, Term, every
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.draft import Path, SymbolicDraft, Write

@@ -14,8 +14,8 @@ from tidegauge.checker.kafka.machine.harsher.symbolic_cuts import list_cuts
 from tidegauge.checker.kafka.machine.harsher.undoing import REFUSED
 from tidegauge.checker.kafka.machine.originals.description import CONTROLLER, ActionKind, Treatment
 from tidegauge.model.language import require, reset
-from tidegauge.model.language.internal.draft import symbolic_draft
 from tidegauge.model.language.marks import ActionFunction, Function
+from tidegauge.model.language.staging.draft import symbolic_draft
 from tidegauge.model.language.symbolic import terms as t
 from tidegauge.model.language.symbolic.scalars import wrap
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from itertools import product
 from typing import Final, TypeAlias
 
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.kafka.machine.comparison.cells import (
     assignments_of,
     cells_of,
@@ -35,9 +36,8 @@ from tidegauge.checker.kafka.machine.originals.description import (
     ActionKind,
     Treatment,
 )
-from tidegauge.checker.spec.internal.findings import Finding, FindingKind, Requirement
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.internal.messages import networks
+from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Cell, Predicate, Step
 
 _Touches: TypeAlias = Iterator[tuple[Step, list[Cell]]]

@@ -44,13 +44,13 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Treatment,
     Undoing,
 )
-from tidegauge.checker.spec.internal.keys import UNDONE_PREFIX
+from tidegauge.checker.spec.keys import UNDONE_PREFIX
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.domains import Bool, Map
-from tidegauge.model.language.internal.step_invariants import substitute_cells
 from tidegauge.model.language.protocol import Condition, Predicate, Protocol, Step
+from tidegauge.model.language.staging.step_invariants import substitute_cells
 
 #: What the name of an action gains if its ISR request is sure to be refused.
 REFUSED: Final = "__refused"

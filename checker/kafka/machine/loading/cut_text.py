@@ -17,7 +17,7 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.calls.roles import get_written_name
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.internal.network import CutStep, Dropped
+from tidegauge.model.language.messages.network import CutStep, Dropped
 from tidegauge.model.language.protocol import State, Step
 from tidegauge.model.language.sequence_diagram import Message, Note
 

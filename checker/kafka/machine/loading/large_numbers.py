@@ -10,7 +10,7 @@ from functools import lru_cache
 
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
 from tidegauge.checker.kafka.machine.loading.symbolic import symbolic_machine
-from tidegauge.checker.spec.internal.readings import LARGEST_SEARCHED
+from tidegauge.checker.spec.lowered_bounds import LARGEST_SEARCHED
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError

@@ -17,7 +17,7 @@ from tidegauge.checker.kafka.machine.harsher.undoing import find_written_step
 from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.internal.messages import networks
+from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Change, differences, show_state
 

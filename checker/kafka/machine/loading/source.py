@@ -24,6 +24,7 @@ from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple, cast
 
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES, Auxiliaries
 from tidegauge.checker.kafka.machine.assumptions.fault_model import add_message_losses
 from tidegauge.checker.kafka.machine.comparison.pair import (
     MachinePair,
@@ -46,9 +47,8 @@ from tidegauge.checker.kafka.machine.proofs.history import imports_facts
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, make_visible_domain
 from tidegauge.checker.kafka.size import Estimate, estimate_size
 from tidegauge.checker.migrations.guessed_steps import GUESSING_BOUNDS, rename_guessing_bounds
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES, Aids
-from tidegauge.checker.spec.internal.keys import EDITED_PREFIX
-from tidegauge.checker.spec.internal.readings import is_reading
+from tidegauge.checker.spec.keys import EDITED_PREFIX
+from tidegauge.checker.spec.lowered_bounds import is_reading
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, UsageError
@@ -61,8 +61,8 @@ from tidegauge.model.kafka.truncation.loading import load_policy, rephrase
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.calls.roles import WAITING_CALLS
 from tidegauge.model.language.calls.syntax import list_read_names
-from tidegauge.model.language.internal.variables import resolve_variables
 from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.values.variables import resolve_variables
 from tidegauge.model.sources import source_text
 from tidegauge.model.user_code import definition
 
@@ -109,7 +109,7 @@ class MachineSource(UserSource):
     unedited_actions: frozenset[str] = frozenset()  # only for a search: take these to be the original's, unseen
     # These two are for proofs.
     is_any_cluster: bool = False  # tells `symbolic.py` to make the replica count and min ISR unknowns too
-    aids: Aids = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
+    auxiliaries: Auxiliaries = NO_AUXILIARIES  # history variables and auxiliary lemmas to add
     given_policy: GivenPolicy | None = None  # set if the file is the original itself, and this is its one edit
 
     @property
@@ -156,8 +156,8 @@ class MachineSource(UserSource):
 
     @property
     def includes_user_lemmas(self) -> bool:
-        """Whether the file's lemmas and overrides are kept. If they read history variables, `aids` must add those."""
-        return self.aids.has_history or not self.reads_history
+        """Whether the file's lemmas and overrides are kept. If they read history variables, a proof must add those."""
+        return self.auxiliaries.has_history or not self.reads_history
 
     def bounds(self) -> dict[str, int]:
         return super().bounds() | dict.fromkeys(self.undone, 1)
@@ -253,7 +253,7 @@ class MachineSource(UserSource):
     def protocol(self) -> Protocol:
         """Stage the copy with Kafka's properties and lemmas, or the version of it that the fields select."""
         if self.is_for_induction and not self.undone:
-            return with_claims(self.as_written(), self.base, self.size, self.aids)
+            return with_claims(self.as_written(), self.base, self.size, self.auxiliaries)
         if self.is_original:
             pair, variant = self._pair_and_variant()
             # The original borrows the properties that are staged only if a spec selects them, such as Recoverability.
@@ -293,7 +293,7 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
     location = definition(function)  # its file and line, for errors
     pair = MachinePair(copy, source.base, source.size, location, source.unedited_actions)
     undone = rename_guessing_bounds(source.undone, Treatment.LOSE_MESSAGES)
-    return pair, as_variant(pair, location, source.source_diff(), source.aids, undone)
+    return pair, as_variant(pair, location, source.source_diff(), source.auxiliaries, undone)
 
 
 @lru_cache(maxsize=16)

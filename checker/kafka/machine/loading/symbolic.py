@@ -19,6 +19,7 @@ from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, cast
 
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants
 from tidegauge.checker.kafka.machine.assumptions.fault_model import list_loss_actions
 from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
@@ -38,8 +39,7 @@ from tidegauge.checker.kafka.machine.loading.variant import (
 )
 from tidegauge.checker.kafka.machine.proofs.history import add_history_updates, auxiliary_lemmas
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, add_visible_updates, make_visible_domain
-from tidegauge.checker.spec.internal.guesses import NO_AUXILIARIES
-from tidegauge.checker.spec.internal.keys import EDITED_PREFIX
+from tidegauge.checker.spec.keys import EDITED_PREFIX
 from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.switches import UNSTAGED, switched
@@ -47,16 +47,16 @@ from tidegauge.model.kafka import state as kafka_state
 from tidegauge.model.kafka.bounds import LEAST
 from tidegauge.model.kafka.history import history_variables
 from tidegauge.model.kafka.lemmas.logs import HINTS
-from tidegauge.model.kafka.lemmas.readings import enough_replicas_keep_commits
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED, Terms
+from tidegauge.model.kafka.lemmas.variants import enough_replicas_keep_commits
 from tidegauge.model.language.calls.syntax import catches_only_timeout, find_await
 from tidegauge.model.language.domains import Map
-from tidegauge.model.language.internal.recovered import RecoveredFunction
-from tidegauge.model.language.internal.restated import Restated, collect_restated_terms
-from tidegauge.model.language.internal.variables import resolve_variables
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
+from tidegauge.model.language.recovered import RecoveredFunction
+from tidegauge.model.language.restated import Restated, collect_restated_terms
 from tidegauge.model.language.symbolic import Form, bound
 from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
+from tidegauge.model.language.values.variables import resolve_variables
 
 
 def _collect_form(variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any) -> Form:
@@ -212,16 +212,16 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     kafka_claims = [*original.further_invariants, *list_lemmas(original), *list_main_claims(original, sizes)]
     user_claims, user_terms = _split_user_functions(source, copy)
     # `mechanisms` has the helpers that functions take as keyword arguments, including those that the user redefines.
-    mechanisms = {**build_mechanisms(original, sizes, user_terms, source.aids.has_history), **copy.mechanisms}
+    mechanisms = {**build_mechanisms(original, sizes, user_terms, source.auxiliaries.has_history), **copy.mechanisms}
 
     actions = [*copy.action_functions, *list_loss_actions(copy.variables, source.lossy_kinds)]
     # Kafka's lemmas need one more variable, `visible`, which has the record that was first committed at each offset.
-    # The prover may ask for more through `source.aids`: lemmas that it has guessed, and a history of earlier epochs.
+    # The prover may ask for more in `source.auxiliaries`: guessed lemmas, and a history of earlier epochs.
     form = Form(
         variables={**copy.variables, VISIBLE: make_visible_domain(sizes)},
         start=copy.start,
         action_functions=[add_visible_updates(action, original.is_typed) for action in actions],
-        functions=kafka_claims + auxiliary_lemmas(source.aids, user_terms.restated) + user_claims,
+        functions=kafka_claims + auxiliary_lemmas(source.auxiliaries, user_terms.restated) + user_claims,
         domains={**kafka_state.domains(sizes), **copy.domains},
         mechanisms=mechanisms,
         meanings=describe_variables(original),
@@ -231,7 +231,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         assignment=collect_restated_terms(copy.functions).get(ASSIGNED),
         list_faults=partial(_list_faults, source, copy),
     )
-    if source.aids.has_history:
+    if source.auxiliaries.has_history:
         form = _with_history(form)
     return form, symbolic_bounds
 
@@ -243,10 +243,10 @@ def _list_faults(
     actions = {action.function.__name__: action for action in copy.action_functions}
     brokers = cast("Map", copy.variables["replicas"]).key
     design = DesignParts(source.base, actions, brokers, collect_restated_terms(copy.functions).get(ASSIGNED))
-    pair = replace(source, aids=NO_AUXILIARIES, lossy_kinds=()).pair()
+    pair = replace(source, auxiliaries=NO_AUXILIARIES, lossy_kinds=()).pair()
     for fault in list_symbolic_faults(pair, design, undone, unedited_actions):
         function = add_visible_updates(fault, source.base.is_typed).function
-        yield replace(fault, function=add_history_updates(function) if source.aids.has_history else function)
+        yield replace(fault, function=add_history_updates(function) if source.auxiliaries.has_history else function)
 
 
 def _list_variants(

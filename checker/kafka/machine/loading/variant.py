@@ -21,6 +21,7 @@ from functools import cache, partial
 from itertools import groupby
 from typing import Any, Final, TypeVar, cast
 
+from tidegauge.checker.core.prove.guesses import Auxiliaries
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants, stage_assignment
 from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
 from tidegauge.checker.kafka.machine.comparison.cells import cells_of
@@ -40,7 +41,6 @@ from tidegauge.checker.kafka.machine.loading.sentences import INVARIANT_PARTS, d
 from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY, MAIN_WITNESS, Original, Treatment
 from tidegauge.checker.kafka.machine.proofs.history import auxiliary_lemmas, with_history
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, make_record_domain, with_visible
-from tidegauge.checker.spec.internal.guesses import Aids
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.seen import Caution
 from tidegauge.model.kafka.display.epoch_lookup import with_lookup
@@ -50,20 +50,20 @@ from tidegauge.model.kafka.display.shipped import hide_custom_variables
 from tidegauge.model.kafka.display.whereabouts import whereabouts
 from tidegauge.model.kafka.layout import SELECTED, view_state
 from tidegauge.model.kafka.lemmas.crashes import one_candidate_is_intact, stopped_brokers_are_recovering
-from tidegauge.model.kafka.lemmas.readings import FURTHER, readings
 from tidegauge.model.kafka.lemmas.restated import MAY_LACK, TERMS, Terms
 from tidegauge.model.kafka.lemmas.terms import Rules
+from tidegauge.model.kafka.lemmas.variants import FURTHER, readings
 from tidegauge.model.kafka.properties import describe_crash_limit, record_acknowledged
 from tidegauge.model.kafka.recovery.recoverability import with_recoverability
 from tidegauge.model.language import any_of
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import StepRole, get_written_name
-from tidegauge.model.language.internal.recovery import RECOVERABILITY, RecoveryCondition
-from tidegauge.model.language.internal.step_invariants import over_steps
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.parts import Fairness
 from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, Step
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.recovery import RECOVERABILITY, RecoveryCondition
+from tidegauge.model.language.staging.functions import adding
+from tidegauge.model.language.staging.step_invariants import over_steps
 
 #: What the name of a lemma gains in its weaker form.
 WEAKENED: Final = " (weakened)"
@@ -75,7 +75,7 @@ def as_variant(
     pair: MachinePair,
     location: SourceLocation | None,
     source_diff: SourceDiff,
-    auxiliaries: Aids,
+    auxiliaries: Auxiliaries,
     undone: Sequence[str] = (),
 ) -> Protocol:
     """Return the copy as a variant of Kafka. Unless shortcuts are `undone`, its steps do what they did.
@@ -175,7 +175,7 @@ def _drop_reserved(predicates: tuple[_PredicateT, ...], reserved_names: set[str]
 
 
 def _add_further_claims(
-    full_protocol: Protocol, copy: Protocol, base: Original, mechanisms: Mapping[str, Any], auxiliaries: Aids
+    full_protocol: Protocol, copy: Protocol, base: Original, mechanisms: Mapping[str, Any], auxiliaries: Auxiliaries
 ) -> Protocol:
     """Add Kafka's invariants, and the auxiliary and the user's lemmas, which can read all that Kafka's lemmas can."""
     claims = [*list_main_claims(base, mechanisms), *base.further_invariants, *list_assignment_invariants(copy._terms)]
@@ -194,7 +194,7 @@ def _variable_names(cells: Iterable[Cell]) -> set[str]:
     return {".".join(cell.path._variable.split(".")[:depth]) for cell in cells for depth in (1, 2)}
 
 
-def with_claims(copy: Protocol, base: Original, bounds: Mapping[str, int], auxiliaries: Aids) -> Protocol:
+def with_claims(copy: Protocol, base: Original, bounds: Mapping[str, int], auxiliaries: Auxiliaries) -> Protocol:
     """Return the copy with only the steps, invariants and lemmas of `as_variant`. That needs no staged original."""
     mechanisms = _build_mechanisms(copy, base, bounds, auxiliaries)
     # Clear the copy's invariants and lemmas, so that Kafka's come first.
@@ -219,11 +219,13 @@ def with_claims(copy: Protocol, base: Original, bounds: Mapping[str, int], auxil
     )
 
 
-def _build_mechanisms(copy: Protocol, base: Original, bounds: Mapping[str, int], auxiliaries: Aids) -> dict[str, Any]:
+def _build_mechanisms(
+    copy: Protocol, base: Original, bounds: Mapping[str, int], auxiliaries: Auxiliaries
+) -> dict[str, Any]:
     return build_mechanisms(base, bounds, Terms(copy._terms), auxiliaries.has_history)
 
 
-def build_lemma_mechanisms(pair: MachinePair, auxiliaries: Aids) -> dict[str, object]:
+def build_lemma_mechanisms(pair: MachinePair, auxiliaries: Auxiliaries) -> dict[str, object]:
     """Return the keyword arguments with which the copy's own lemmas are staged."""
     _, mechanisms = pair.copy._as_given
     return {**_build_mechanisms(pair.copy, pair.base, pair.bounds, auxiliaries), **mechanisms}

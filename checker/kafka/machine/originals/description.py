@@ -13,7 +13,7 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from tidegauge.checker.spec.internal.keys import (
+from tidegauge.checker.spec.keys import (
     RESTRICTS,
     SHORTCUT,
 )

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Final, TypeAlias
 
-from tidegauge.checker.spec.internal.keys import FORBIDDEN
+from tidegauge.checker.spec.keys import FORBIDDEN
 from tidegauge.model.language import Truth, all_of, any_of, implies, where
 from tidegauge.model.language.expr import Expr
 

@@ -22,7 +22,7 @@ from tidegauge.checker.kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.machine.originals.storage import STORAGE
 from tidegauge.checker.kafka.machine.originals.unstamped import UNSTAMPED
-from tidegauge.checker.spec.internal.designs import STAMP
+from tidegauge.checker.spec.designs import STAMP
 from tidegauge.model.errors import ModelError, SourceLocation
 
 STAMPED: Final = {machine.name: machine for machine in (SMALL, MESSAGES, STORAGE)}

@@ -10,16 +10,16 @@ from functools import cache
 from itertools import product
 from typing import Any, Final, cast
 
+from tidegauge.checker.core.prove.guesses import Atom
 from tidegauge.checker.kafka.machine.proofs.template_values import Atoms, BrokersByRole, Entries, Value, group_by_type
-from tidegauge.checker.spec.internal.guesses import Atom
 from tidegauge.model.kafka.history import FACTS, had_reached
 from tidegauge.model.kafka.lemmas import copies
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Record, Scalar
-from tidegauge.model.language.internal.containers import view
-from tidegauge.model.language.internal.draft import Draft, being_staged
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.scalars import Member, number
+from tidegauge.model.language.staging.draft import Draft, being_staged
+from tidegauge.model.language.values.containers import view
 
 RECORD_FACTS: Final = (
     copies.are_committed,

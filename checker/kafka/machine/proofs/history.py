@@ -18,18 +18,18 @@ from functools import lru_cache, wraps
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker.core.prove.guesses import Auxiliaries
 from tidegauge.checker.kafka.machine.comparison.cells import reset_value, value_after
-from tidegauge.checker.spec.internal.guesses import Aids
 from tidegauge.model.kafka.history import FACTS, VARIABLES, history_variables, note_step
 from tidegauge.model.kafka.lemmas import lost_tails, past, simple_facts
 from tidegauge.model.kafka.lemmas.restated import MAY_LACK
 from tidegauge.model.language import copy_of
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import Record
-from tidegauge.model.language.internal.containers import view
-from tidegauge.model.language.internal.draft import Draft, being_staged
 from tidegauge.model.language.marks import Function, PredicateFunction
 from tidegauge.model.language.protocol import Protocol, State, Step, Update
+from tidegauge.model.language.staging.draft import Draft, being_staged
+from tidegauge.model.language.values.containers import view
 from tidegauge.model.user_code import run, written_in_language
 
 #: The module from which users import the facts.
@@ -53,7 +53,7 @@ def imports_facts(trees: Iterable[ast.Module]) -> bool:
     return any(alias.name in fact_names for node in imports if node.module == FACTS_MODULE for alias in node.names)
 
 
-def auxiliary_lemmas(auxiliaries: Aids, restated_terms: Container[str]) -> list[PredicateFunction]:
+def auxiliary_lemmas(auxiliaries: Auxiliaries, restated_terms: Container[str]) -> list[PredicateFunction]:
     """Return the lemmas that the full model lacks: simple facts, those about the history, and the guessed ones."""
     lemmas = [*simple_facts.LEMMAS]
     if MAY_LACK in restated_terms:

@@ -28,6 +28,7 @@ from dataclasses import replace
 from itertools import combinations, permutations
 from typing import Final, cast
 
+from tidegauge.checker.core.prove.guesses import Atom, LemmaTemplate
 from tidegauge.checker.kafka.machine.comparison.cells import reset_value
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
 from tidegauge.checker.kafka.machine.proofs.fact_atoms import RECORD_FACTS, FactAtoms, get_log_domain
@@ -40,13 +41,12 @@ from tidegauge.checker.kafka.machine.proofs.template_values import (
     Value,
     has_type,
 )
-from tidegauge.checker.spec.internal.guesses import Atom, LemmaTemplate
 from tidegauge.model.kafka.history import FACTS, VARIABLES
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.internal.messages import COPIES, Kind, networks
-from tidegauge.model.language.internal.typed import DICT_FLAG
+from tidegauge.model.language.messages.messages import COPIES, Kind, networks
 from tidegauge.model.language.protocol import Protocol, cells_of
+from tidegauge.model.language.values.typed import DICT_FLAG
 
 _IMPORTS: Final = {
     **dict.fromkeys(("floor", "may_start", *(fact.__name__ for fact in (*FACTS, *RECORD_FACTS))), FACTS_MODULE),

@@ -24,7 +24,7 @@ from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declare
 from tidegauge.checker.kafka.machine.originals.description import ActionKind
 from tidegauge.model.kafka.recovery.goal import NEVER_HOLDS, NO_LEADER, NO_WRITE, RecoveryGoal, has_committed
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant
-from tidegauge.model.language.internal.recovery import recovery_of
+from tidegauge.model.language.recovery import recovery_of
 from tidegauge.model.language.symbolic import Term, term_of
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple, TypeAlias
 
-from tidegauge.checker.spec.internal.guesses import Atom
+from tidegauge.checker.core.prove.guesses import Atom
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Option, Scalar
 

@@ -14,7 +14,7 @@ from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import ActionsTaken, Exhausted, InductiveProof, Reached, judged
 from tidegauge.checker.core.trace import replay
 from tidegauge.checker.decide import store
-from tidegauge.checker.decide.groups.bounded import BoundedCheck
+from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec

@@ -145,7 +145,7 @@ def test_liveness_is_that_of_narrow_states(cells):
 def test_a_program_may_search_the_variant_of_a_release_with_five_replicas():
     Path("five.py").write_text(
         "from tidegauge.model.kafka import Bounds, kafka\n"
-        "from tidegauge.model.kafka.releases import release\n"
+        "from tidegauge.model.study.releases import release\n"
         "def five():\n"
         "    return kafka(release('4.3').variant(), Bounds(5, 3, 3, 4, crashes=1, min_insync=3, losses=1))\n"
     )

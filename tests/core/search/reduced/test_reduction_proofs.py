@@ -29,7 +29,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
-from tidegauge.model.language.staging import adding
+from tidegauge.model.language.staging.functions import adding
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -1,8 +1,8 @@
 """With no ISR or ELR left, brokers report their logs one by one and the best report wins."""
 
 from tidegauge.model.kafka import Feature
-from tidegauge.model.kafka.state import Replica
 from tidegauge.model.kafka.rules import is_active
+from tidegauge.model.kafka.state import Replica
 from tidegauge.model.language import *
 
 FEATURES = [Feature("recovery_waits", ["for-all", "until-timeout"])]

@@ -14,7 +14,7 @@ from tidegauge.checker.base.cache import digest_file, key_of, version_of
 from tidegauge.checker.core.search.explore.origin.corrections import CORRECTIONS
 from tidegauge.checker.core.search.explore.origin.model_choices import ModelChoices
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.internal.choice import traits_of
+from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.query import PLAIN_FIRST
 from tidegauge.model.language.protocol import Protocol
 

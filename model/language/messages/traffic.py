@@ -1,0 +1,167 @@
+"""Works out which messages a step of a trace receives, reads, sends and removes.
+
+`show` and `explain/flights.py` use the result for a step's sentence and its arrows in a sequence diagram. A step does
+not record its sends, so they are found by comparing the states before and after it.
+
+A state is a tuple of integer cells. Each `Kind` of message has a table there, with a slot for each value of its key
+fields. If `vote` has the key `sender` and a further field `term`, then each sender has a slot of two cells: the number
+of copies, and the term. A `per_pair` kind instead has a queue of slots for each sender and receiver, in which messages
+move up when an older one is removed.
+
+To find what a step reads, the other messages are removed one at a time, and the step is run again. If a leader needs
+two of three votes, one vote can go without changing the outcome, and the other two count as read.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language.domains import Record, Scalar
+from tidegauge.model.language.evaluate import apply, enabled
+from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Kind, networks
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.values.arguments import list_named_participants, node_names
+from tidegauge.model.language.values.trees import shown_message
+
+
+@dataclass(frozen=True)
+class Letter:
+    """One message in a state, without its number of copies.
+
+    A vote of node 1 in term 2 has the `codes` (1, 2), one for each field, and lies in the slot with the `key` (1,).
+    The slot's `key` and `cells` are not compared, so that a message stays the same when it moves up in a queue.
+    """
+
+    variable: str
+    kind: Kind
+    cells: range = field(compare=False)
+    codes: tuple[int, ...]
+    key: tuple[int, ...] = field(default=(), compare=False)
+
+    @property
+    def region(self) -> range:
+        """The cells of its slot or, for a `per_pair` kind, of all slots between its sender and receiver."""
+        if not self.kind.per_pair:
+            return self.cells
+        position_in_queue = self.key[-1]
+        start = self.cells.start - position_in_queue * len(self.cells)
+        return range(start, start + self.kind.per_pair * len(self.cells))
+
+
+@dataclass(frozen=True)
+class Traffic:
+    """What one step does with messages.
+
+    `received` are the step's arguments, and `read` the other messages that it needs to be enabled or to have its
+    effect. `sent` and `removed` have an entry for each copy. `fault` is "lose" or "duplicate" for a step of the
+    network.
+    """
+
+    received: list[Letter]
+    read: list[Letter]
+    sent: list[Letter]
+    removed: list[Letter]
+    fault: str
+
+    def without_calls(self) -> Traffic:
+        groups = self.received, self.read, self.sent, self.removed
+        received, read, sent, removed = ([message for message in group if not message.kind.call] for group in groups)
+        return Traffic(received, read, sent, removed, self.fault)
+
+
+def _read_slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
+    """Yield the message in every slot with its number of copies, which is 0 for an empty slot."""
+    layout = Record(**protocol.variables).places
+    for variable, domain in networks(protocol.variables).items():
+        _, network_start = layout[variable]
+        for name, kind in domain._kinds.items():
+            _, table_offset = domain.places[name]
+            start = network_start + table_offset
+            for slot in kind.slots(iter(state[start:]), start):
+                yield Letter(variable, kind, slot.cells, slot.codes, slot.key), slot.copies
+
+
+def count_messages(protocol: Protocol, state: State) -> dict[Letter, int]:
+    return Counter(message for message, copies in _read_slots(protocol, state) for _ in range(copies))
+
+
+def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Letter]:
+    """The messages that a step is given, by the names of their parameters."""
+    action = protocol.action_named[step.action]
+    messages = {}
+    arguments = dict(zip((parameter.name for parameter in action.parameters), step.arguments, strict=True))
+    for name, kind in action._messages.items():
+        # A message parameter `m` has an argument for each key field, such as `m_sender`. `origin` identifies a kind
+        # across the copies that `lossy()` and the like make.
+        key = tuple(arguments[f"{name}_{key_field}"] for key_field in kind.keys)
+        candidates = (message for message, _ in _read_slots(protocol, before) if message.kind.origin is kind.origin)
+        messages[name] = next(message for message in candidates if message.key == key)
+    return messages
+
+
+def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traffic:
+    counts_before = count_messages(protocol, before)
+    counts_after = count_messages(protocol, after)
+    received = list(dict.fromkeys(parameters(protocol, step, before).values()))
+    sent = [message for message, copies in counts_after.items() for _ in range(copies - counts_before.get(message, 0))]
+    removed = [
+        message for message, copies in counts_before.items() for _ in range(copies - counts_after.get(message, 0))
+    ]
+    state = before
+    read: list[Letter] = []
+    emptied_cells: set[int] = set()
+    others = [message for message, copies in _read_slots(protocol, before) if copies and message not in received]
+    for message in reversed(others):  # keep only the messages that the step needs, such as one quorum
+        state_without = (*state[: message.cells.start], *message.kind.empty, *state[message.cells.stop :])
+        # The comparison ignores the emptied slots, which are bound to differ. In a queue it ignores all slots, since
+        # the step may shift the messages there.
+        if _has_same_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
+            state = state_without
+            emptied_cells.update(message.region)
+        else:
+            read.insert(0, message)
+    # A call that replaces an equal message changes no count, but shows in the state that lacks the old message.
+    if any(message.kind.is_derived and message.kind.is_lossy for message in others) and enabled(step, state):
+        new_messages = count_messages(protocol, apply(protocol, step, state)).keys() - count_messages(protocol, state)
+        resent = [message for message in others if message.kind.is_derived and message in new_messages - {*sent}]
+        sent += dict.fromkeys(resent)
+        removed += dict.fromkeys(resent)
+    faults = (
+        verb for message in received for verb in message.kind.faults if step.action == f"{verb}_{message.kind.name}"
+    )
+    return Traffic(received, read, sent, removed, next(faults, ""))
+
+
+def _has_same_effect(protocol: Protocol, step: Step, before: State, after: State, ignored_cells: set[int]) -> bool:
+    try:
+        successor = apply(protocol, step, before) if enabled(step, before) else None
+    except ModelFault:
+        return False
+    return successor is not None and all(
+        actual == expected or cell in ignored_cells
+        for cell, (actual, expected) in enumerate(zip(successor, after, strict=True))
+    )
+
+
+def actors(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, ...]:
+    """Name who takes a step: the receivers of its messages and the nodes in its arguments, or else the senders."""
+    names = [name_endpoint(protocol, message, RECEIVER) for message in parameters(protocol, step, before).values()]
+    names += list_named_participants(protocol, step)
+    if not any(names) and networks(protocol.variables):
+        names = [name_endpoint(protocol, message, SENDER) for message in traffic(protocol, step, before, after).sent]
+    return tuple(dict.fromkeys(filter(None, names)))
+
+
+def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:
+    """Return the participant that a message names in this role, "sender" or "receiver", or "" if it names none."""
+    domain = message.kind.record.fields.get(role)
+    if not isinstance(domain, Scalar):
+        # No field names one node for the role, but the kind may declare a fixed name, such as receiver="Controller".
+        return message.kind.ends.get(role, "")
+    # The field reads "A", but a diagram may call that participant "Client A". A field that is none matches nobody.
+    field_text: str = shown_message(message.kind, message.codes)[role]
+    nodes = domain.without_none
+    return next((name for code, name in node_names(protocol, nodes).items() if nodes.show(code) == field_text), "")

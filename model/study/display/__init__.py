@@ -1,0 +1,1 @@
+"""The sentences and arrows of the steps that no machine has."""
