@@ -172,7 +172,8 @@ def imported_sources(module: str) -> dict[str, str]:
     pending_modules = [module]
     while pending_modules:
         name = pending_modules.pop()
-        if name not in sources:
+        # The study only builds protocols, and a key that depends on one has its content.
+        if name not in sources and ".study." not in f"{name}.":
             sources[name] = _read(_locate_module(name)).decode()
             pending_modules += chain.from_iterable(starmap(_resolve_import, _IMPORT.findall(f"\n{sources[name]}")))
     return sources

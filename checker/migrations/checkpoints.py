@@ -81,7 +81,7 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         if "custom-proposals" not in origin["corrections"]:
             spec = _with_isr_messages(spec, features)
         # Release 0.3.0 changed some features by itself, to fit its limit on the size of a state.
-        if earlier_features := traits_of(spec.protocol_source).narrowed_features(features):
+        if earlier_features := traits_of(spec.protocol_source).earlier.narrowed_features(features):
             spec = spec.changed(features=earlier_features)
         if "custom-commits" not in origin["corrections"]:
             spec = _with_0_4_model(spec)
@@ -140,7 +140,7 @@ def _with_0_4_model(spec: Spec) -> Spec:
     source = spec.protocol_source
     # Building the protocols runs the user's code, whose prints must go to standard error.
     with prints_aside():
-        older_source = traits_of(source).uncorrected()
+        older_source = traits_of(source).earlier.uncorrected()
         if older_source == source or older_source.protocol().content_hash == source.protocol().content_hash:
             return spec
     return replace(spec, protocol_source=older_source, expect={}, counts=None)

@@ -18,6 +18,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, Final, NamedTuple, TypeAlias
 
+from tidegauge.checker.spec.earlier_models import EarlierModels
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
 from tidegauge.checker.spec.show.functions import Printer
 from tidegauge.checker.spec.toml_file import Document
@@ -236,28 +237,8 @@ class Traits:
         """Describe the initial state that the spec gives, or return "" if it gives none."""
         return ""
 
-    def ignored_bounds(self) -> list[str]:
-        """Return the bounds that are 0 but do not limit a custom crash rule."""
-        return []
-
     def fallback(self) -> dict[str, str]:
         """Return the features that fell back to merged steps although nobody asked for that, each with the reason."""
-        return {}
-
-    def misnaming_warnings(self) -> dict[SourceLocation, str]:
-        """Return warnings for the lines of custom code that misname a parameter or a choice."""
-        return {}
-
-    def custom_definitions(self) -> Iterable[tuple[str, str, SourceLocation, bool]]:
-        """List (name, warning if unused, line, is used) for each choice, function and file of the custom code."""
-        return ()
-
-    def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
-        """Return for each custom event handler, by hook and line, whether the protocol has its event."""
-        return {}
-
-    def fallback_warnings(self) -> dict[str, str]:
-        """Return a warning for each feature in `fallback`."""
         return {}
 
     def merged_steps(self) -> list[str]:
@@ -276,27 +257,17 @@ class Traits:
         """
         return bool(self.fallback())
 
-    # A trace or checkpoint from an earlier release of tidegauge fits only the model that it was made with.
+    def list_warnings(self) -> Iterable[Any]:
+        """Return a `Finding` for each way in which the model may not be what the spec's author expects."""
+        return ()
 
-    def before_messages(self) -> ProtocolSource:
-        """Return the source without the features that release 0.2.0 lacks."""
-        return self.source
+    def list_code_uses(self) -> Iterable[tuple[Any, bool]]:
+        """Return each part of the custom code as a `Finding` that it is unused, and whether this spec uses it."""
+        return ()
 
-    def uncorrected(self) -> ProtocolSource:
-        """Return the source without the corrections of release 0.5.0."""
-        return self.source
-
-    def earlier_name(self) -> str:
-        """Return the name that the protocol had in earlier releases."""
-        return self.source.name
-
-    def narrowed_features(self, _chosen: Collection[str]) -> dict[str, str]:
-        """Return the merged choices to which 0.3.0 fell back for a state of over 512 bits, except `_chosen` ones."""
-        return {}
-
-    def default_features(self) -> dict[str, str]:
-        """Return the default rule of each feature."""
-        return {}
+    @property
+    def earlier(self) -> EarlierModels:
+        return EarlierModels(self.source)
 
 
 # This becomes the notes of a spec that is reopened with an earlier release's rules.

@@ -183,6 +183,10 @@ class Action:
         return self._origin.role if self._origin else None
 
     @property
+    def _is_repetition(self) -> bool:
+        return self._role is not None and self._role.is_repetition
+
+    @property
     def _is_derived(self) -> bool:
         """Whether it stands for a part of an action with `await`, or for the loss of a call. It need never run."""
         return self._role not in (None, StepRole.PROMPT) or any(kind.is_derived for kind in self._messages.values())

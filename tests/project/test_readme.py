@@ -61,10 +61,10 @@ def test_a_page_can_be_followed(path: Path, request: pytest.FixtureRequest) -> N
 
 @pytest.mark.required
 def test_the_readme_and_then_the_tutorial_can_be_followed_in_a_fresh_clone(tmp_path, monkeypatch, request):
-    """Each command runs the clone's own code, at its top."""
+    """Each command runs the clone's own code, at its top. The clone lacks the study, which a designer does not need."""
     clone, accept = tmp_path / "clone", request.config.getoption("update_snapshots")
     tracked = subprocess.run(["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    for name in filter(None, tracked.split("\0")):
+    for name in (name for name in tracked.split("\0") if name and "study" not in Path(name).parts):
         (clone / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, clone / name, follow_symlinks=False)
 

@@ -71,7 +71,7 @@ def variants():
 def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
     spec = load_spec(name)
     if spec.all_features().get("assumption") == "careful-operation":  # corrected since; a checkpoint resumes with this
-        spec = replace(spec, protocol_source=traits_of(spec.protocol_source).uncorrected())
+        spec = replace(spec, protocol_source=traits_of(spec.protocol_source).earlier.uncorrected())
     today = identity_of(spec)
     assert (today["model"], today["packing"]) == (model, packing)
 

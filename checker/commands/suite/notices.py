@@ -51,9 +51,12 @@ def _inspect_proof_bounds(spec: Spec, outcome: Outcome) -> tuple[Finding | Diffe
     proof_spec = spec.at_proof_bounds()
     # If a state is too large even for a proof, the model falls back to merged steps, which can hide a loss.
     new_fallbacks = [
-        Finding(FindingKind.FALLBACK, f"At the bounds of [certify]: {text}", feature, spec.place("certify"))
-        for feature, text in traits_of(proof_spec.protocol_source).fallback_warnings().items()
-        if feature not in traits_of(spec.protocol_source).fallback()  # not already at the spec's own bounds
+        Finding(
+            FindingKind.FALLBACK, f"At the bounds of [certify]: {warning.text}", warning.name, spec.place("certify")
+        )
+        for warning in traits_of(proof_spec.protocol_source).list_warnings()
+        if warning.kind is FindingKind.FALLBACK
+        if warning.name not in traits_of(spec.protocol_source).fallback()  # not already at the spec's own bounds
     ]
     # A proof for all sizes leaves some bounds unlimited. `design_of` raises those above the code's constants.
     unlimited_bounds: tuple[str, ...] = ()

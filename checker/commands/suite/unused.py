@@ -81,14 +81,9 @@ def _list_code_parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 yield Finding(FindingKind.UNSELECTED, text, name, predicate.place), is_selected
         # A handler is used if the model has its event, at either set of bounds.
         for sized_spec in (spec, spec.at_proof_bounds()) if spec.proof else (spec,):
-            for (hook, place), runs in traits_of(sized_spec.protocol_source).handlers().items():
-                text = f"The handler of {hook} never runs, because no spec has that event."
-                text += " Add a spec whose features and bounds allow it, or remove the handler."
-                yield Finding(FindingKind.UNHANDLED, text, hook, place), runs
-        # These are the feature choices, functions and files of the user's plugins.
-        for name, text, where, is_used in traits_of(spec.protocol_source).custom_definitions():
-            if not _is_shipped(Path(where.file)):
-                yield Finding(FindingKind.UNUSED, text, name, where), is_used
+            for finding, is_used in traits_of(sized_spec.protocol_source).list_code_uses():
+                if finding.kind is FindingKind.UNHANDLED or not _is_shipped(Path(finding.place.file)):
+                    yield finding, is_used
         # This builds the model, so allow large states, and send the code's own prints to standard error.
         with sized_for_proofs(), prints_aside():
             variables = [*_list_added_variables(spec.window())]

@@ -22,7 +22,7 @@ from tidegauge.checker.base.text import agreeing, count_text, listed
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
-from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
@@ -34,12 +34,6 @@ from tidegauge.model.language.recovery import RECOVERABILITY
 
 #: A name whose plural ends in a plain s.
 _PLAIN_NOUN = re.compile(r"(waiting )?[a-z]+(?<!ed|ng|.[hsxyz])")
-#: Release 0.5.0 corrected two things: a commit by the user's code now acknowledges the record, and the model of a
-#: careful operator has a further step. Older traces and checkpoints are reopened without those corrections.
-_PRE_0_5_WARNING = (
-    "This is from before 0.5.0, and keeps the rules that it had then. They do not acknowledge a commit by custom "
-    "code, or lack a step of careful operation. That can hide a loss, so check it again."
-)
 
 
 def caveats_of(spec: Spec) -> list[Finding]:
@@ -54,7 +48,7 @@ def caveats_of(spec: Spec) -> list[Finding]:
     merge_caveats = (Finding(FindingKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skip_caveats = (Finding(FindingKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [
-        *_model_warnings(spec),
+        *traits_of(spec.protocol_source).list_warnings(),
         *(Finding(kind, text) for kind, text in texts.items() if text),
         *merge_caveats,
         *skip_caveats,
@@ -214,27 +208,7 @@ def advise_on_unselected(spec: Spec, name: str) -> str:
 
 def spec_warnings(spec: Spec) -> list[str]:
     """Say how the model that is checked differs from the one that the user asked for."""
-    return [*map(str, _model_warnings(spec))]
-
-
-def _model_warnings(spec: Spec) -> Iterator[Finding]:
-    """Yield warnings of steps merged unasked, wrong names in custom code, ignored bounds and outdated rules."""
-    traits = traits_of(spec.protocol_source)
-    yield from (Finding(FindingKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
-    yield from (
-        Finding(FindingKind.MISNAMED, text, location.portable, location)
-        for location, text in traits.misnaming_warnings().items()
-    )
-    # A user's own rule for crashes may ignore a bound of 0. `prints_aside` sends its prints to standard error.
-    ignored_bounds = ""
-    with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
-        ignored_bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])
-    if ignored_bounds:
-        text = f"The custom crash rule is not limited by {ignored_bounds}. To limit it, give 1 or more."
-        yield Finding(FindingKind.UNLIMITED, text, "bounds")
-    # This flag is set when work that an earlier release stored is reopened with that release's rules.
-    if getattr(spec.protocol_source, "_as_in_0_4", False):
-        yield Finding(FindingKind.OLDER_RULES, _PRE_0_5_WARNING)
+    return [*map(str, traits_of(spec.protocol_source).list_warnings())]
 
 
 # Referring to a spec in a message

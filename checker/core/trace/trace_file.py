@@ -342,7 +342,7 @@ def load_within(path: Path, spec: Spec, protocol: Protocol) -> StoredTrace:
 
 def _find_uncorrected_spec(document: dict[str, Any], spec: Spec, predicate: str) -> Spec | None:
     """Return the spec without the corrections that release 0.5.0 made to the model, if that has the trace's hash."""
-    older_spec = replace(spec, protocol_source=traits_of(spec.protocol_source).uncorrected())
+    older_spec = replace(spec, protocol_source=traits_of(spec.protocol_source).earlier.uncorrected())
     with suppress(TidegaugeError):
         if older_spec != spec and document["model_hash"] == model_hash(older_spec.full_protocol(), predicate):
             return older_spec

@@ -20,35 +20,37 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker.base.text import listed
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.kafka.bounds_table import (
     KafkaBounds,
     choose_stretched_bounds,
     list_smaller_bounds,
 )
 from tidegauge.checker.kafka.policy import require_cut
+from tidegauge.checker.spec.earlier_models import EarlierModels
 from tidegauge.checker.spec.keys import FEATURES, INITIAL, LARGER_SIZES
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.traits import KeyLocator, OtherRules, SourceChange, Traits
-from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.checker.study.printer import KafkaPrinter
+from tidegauge.checker.study.spec.earlier import MESSAGES_SUFFIX, EarlierCustomModels, EarlierVariants
 from tidegauge.checker.study.spec.initial import initial_text
 from tidegauge.checker.study.spec.mechanisms import UserMechanisms
-from tidegauge.checker.study.spec.offers import CodeUsage, list_code_usage
+from tidegauge.checker.study.spec.offers import list_code_usage
 from tidegauge.checker.study.spec.policies import find_machine_policy
 from tidegauge.checker.study.spec.settings import canonical_rule, split_settings
-from tidegauge.checker.study.spec.size import estimate
 from tidegauge.checker.study.spec.source import KafkaSource, differences
 from tidegauge.checker.study.spec.vocabulary import kafka_vocabulary
-from tidegauge.model.errors import SourceLocation, TidegaugeError, UsageError
+from tidegauge.model.errors import TidegaugeError, UsageError
 from tidegauge.model.kafka.display.abridged import abridged
 from tidegauge.model.kafka.display.meanings import INVARIANT_SUMMARIES
 from tidegauge.model.kafka.display.mistakes import mistake
 from tidegauge.model.kafka.feature import is_user_rule
 from tidegauge.model.kafka.layout import SELECTED
 from tidegauge.model.language.recovery import RECOVERABILITY
-from tidegauge.model.study.assembly.features import HIDEABLE, SHIPPED_FEATURES
+from tidegauge.model.study.assembly.features import SHIPPED_FEATURES
 from tidegauge.model.study.bugs.fixes import FAULTS, FIXES
 from tidegauge.model.study.extension.context import Selected
 from tidegauge.model.study.extension.wiring import Wiring
@@ -64,7 +66,6 @@ if TYPE_CHECKING:
     from tidegauge.model.language.protocol import Protocol
     from tidegauge.model.language.symbolic import Form
 
-_MESSAGES_SUFFIX: Final = "-messages"
 _MERGED_STEP_TEXTS: Final = {
     "isr_messages": "AlterPartition responses and metadata records",
     "fetch_requests": "fetch requests and their arrival",
@@ -81,12 +82,12 @@ _BOOKKEEPING: Final = {
     **dict.fromkeys(("late_fetch", "further_fetches", "stalled_fetches", "answers", "waiting"), "assigned"),
     **dict.fromkeys(("deleting", "removal_epochs", "first_min_insync", "deleted_records"), "assigned"),
 }
-_MAX_STATE_BITS_IN_0_3: Final = 512
 
 
-def merged_name(variant: str) -> str:
-    """Return the name of the variant with merged steps, which earlier releases' presets had in place of this one."""
-    return variant.removesuffix(_MESSAGES_SUFFIX)
+_PRE_0_5_WARNING = (
+    "This is from before 0.5.0, and keeps the rules that it had then. They do not acknowledge a commit by custom "
+    "code, or lack a step of careful operation. That can hide a loss, so check it again."
+)
 
 
 class CustomTraits(Traits):
@@ -104,13 +105,38 @@ class CustomTraits(Traits):
             return dict(self.source.protocol()._conflict)
         return {}
 
-    def misnaming_warnings(self) -> dict[SourceLocation, str]:
-        """Return warnings for the user's lines that misname a parameter or a choice."""
-        return self._wiring().slips
+    @property
+    def earlier(self) -> EarlierModels:
+        return EarlierCustomModels(self.source)
 
-    def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
-        """Return for each of the user's handlers, by hook and line, whether the protocol has its event."""
-        return self._wiring().handlers()
+    def list_warnings(self) -> Iterator[Finding]:
+        """Yield warnings of steps merged unasked, wrong names in custom code, ignored bounds and outdated rules."""
+        for name, reason in self.fallback().items():
+            yield Finding(FindingKind.FALLBACK, fallback_text(name, reason), name)
+        for location, text in self._wiring().slips.items():
+            yield Finding(FindingKind.MISNAMED, text, location.portable, location)
+        # A user's own rule for crashes may ignore a bound of 0.
+        ignored_bounds = ""
+        with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
+            if isinstance(self.source, KafkaSource):
+                ignored_bounds = listed([f"{name} = 0" for name in self.source._ignored_bounds()])
+        if ignored_bounds:
+            text = f"The custom crash rule is not limited by {ignored_bounds}. To limit it, give 1 or more."
+            yield Finding(FindingKind.UNLIMITED, text, "bounds")
+        # This flag is set when work that an earlier release stored is reopened with that release's rules.
+        if getattr(self.source, "_as_in_0_4", False):
+            yield Finding(FindingKind.OLDER_RULES, _PRE_0_5_WARNING)
+
+    def list_code_uses(self) -> Iterator[tuple[Finding, bool]]:
+        """Yield the user's event handlers, and then the choices, functions and files of the user's mechanisms."""
+        for (hook, place), runs in self._wiring().handlers().items():
+            text = f"The handler of {hook} never runs, because no spec has that event."
+            text += " Add a spec whose features and bounds allow it, or remove the handler."
+            yield Finding(FindingKind.UNHANDLED, text, hook, place), runs
+        if isinstance(self.source, KafkaSource):
+            mechanisms = self.source.mechanisms
+            for name, text, place, is_used in list_code_usage(mechanisms.paths, mechanisms.chosen):
+                yield Finding(FindingKind.UNUSED, text, name, place), is_used
 
     def _wiring(self) -> Wiring:
         """Return the record of how the user's code was attached to the model."""
@@ -122,17 +148,6 @@ class CustomTraits(Traits):
             if isinstance(variant := source.protocol()._context.get(SELECTED), Selected):
                 return variant.wiring
         return Wiring()
-
-    def uncorrected(self) -> ProtocolSource:
-        """Return the source without the corrections of release 0.5.0, to open what an older release stored."""
-        source = self.source
-        # Only custom code and assumptions were corrected. The flag builds the model as release 0.4 did.
-        if isinstance(source, KafkaSource) and (source.code or source.rules.assumption != "none"):
-            return replace(source, _as_in_0_4=True)
-        return replace(source, _as_in_0_4=True) if isinstance(source, UserSource) else source
-
-    def fallback_warnings(self) -> dict[str, str]:
-        return {name: fallback_text(name, reason) for name, reason in self.fallback().items()}
 
     def merged_steps(self) -> list[str]:
         return [steps for name, steps in _MERGED_STEP_TEXTS.items() if name in self.fallback()]
@@ -179,10 +194,6 @@ class KafkaTraits(CustomTraits):
 
     def smaller_bounds(self) -> list[dict[str, int]]:
         return list_smaller_bounds(self.source.used_bounds(), self.source.size.min_insync)
-
-    def ignored_bounds(self) -> list[str]:
-        """Return the bounds that are 0 and yet do not limit a user's crash rule."""
-        return self.source._ignored_bounds()
 
     # Building the model
 
@@ -269,10 +280,6 @@ class KafkaTraits(CustomTraits):
     def has_custom_crashes(self) -> bool:
         return is_user_rule(self.source.features.get("crash", ""))
 
-    def custom_definitions(self) -> Iterator[CodeUsage]:
-        """List the choices, functions and files of the user's mechanisms, so that unused code can be reported."""
-        return list_code_usage(self.source.mechanisms.paths, self.source.mechanisms.chosen)
-
     def other_choices(self) -> Iterator[OtherRules]:
         """Yield the source with Kafka's policy for the user's, and with each other choice of a custom feature."""
         if self.source.policy:
@@ -344,7 +351,7 @@ class KafkaTraits(CustomTraits):
         Each call first restores the messages and decides anew, except for features that the user has stated.
         """
         source = self.source
-        if not source.name.endswith(_MESSAGES_SUFFIX):
+        if not source.name.endswith(MESSAGES_SUFFIX):
             return change(source)
         stated = source._stated.union(stated)
         with_messages = replace(_undo_fallback(source), _stated=stated)
@@ -403,28 +410,9 @@ class KafkaTraits(CustomTraits):
             getattr(variant, name) != rule for name, rule in merged for variant in expected
         )
 
-    # Opening the traces and checkpoints of earlier releases of tidegauge
-
-    def before_messages(self) -> KafkaSource:
-        """Return the source without the features that release 0.2.0 lacks, to open what that release stored."""
-        default_rules = {name: SHIPPED_FEATURES[name].choices[0] for name in HIDEABLE}
-        return replace(self.source, name=self.earlier_name(), rules=self.source.rules.changed(default_rules))
-
-    def earlier_name(self) -> str:
-        return merged_name(self.source.name)
-
-    def narrowed_features(self, chosen: Collection[str]) -> dict[str, str]:
-        """Return the features that release 0.3.0 would have merged, to fit its limit on the size of a state."""
-        source = self.source
-        unstated = MERGED.keys() - {*chosen, *source._stated}
-        merged = {
-            name: rule for name, rule in MERGED.items() if name in unstated and getattr(source.rules, name) != rule
-        }
-        is_wide = merged and estimate(source.variant, source.size, source.mechanisms).bits > _MAX_STATE_BITS_IN_0_3
-        return merged if is_wide else {}
-
-    def default_features(self) -> dict[str, str]:
-        return asdict(Variant())
+    @property
+    def earlier(self) -> EarlierModels:
+        return EarlierVariants(self.source)
 
 
 def _undo_fallback(source: KafkaSource) -> KafkaSource:
@@ -432,3 +420,7 @@ def _undo_fallback(source: KafkaSource) -> KafkaSource:
     switched_off = dict(source._left_out)
     other_reasons = tuple((feature, reason) for feature, reason in source._conflict if feature not in switched_off)
     return replace(source, rules=source.rules.changed(switched_off), _conflict=other_reasons)
+
+
+#: Release 0.5.0 corrected two things: a commit by the user's code now acknowledges the record, and the model of a
+#: careful operator has a further step. Older traces and checkpoints are reopened without those corrections.

@@ -26,6 +26,20 @@ class StepRole(enum.StrEnum):
     TEAR = "tear"  # the power fails at `await disk()`
     ASSERT = "assert"  # enabled only where an `assert` beside an await is false, to report that
 
+    @property
+    def is_fault(self) -> bool:
+        return self in (StepRole.TEAR, StepRole.ASSERT)
+
+    @property
+    def is_repetition(self) -> bool:
+        """Whether it only repeats what the steps between the action's awaits do, or runs none of its lines."""
+        return self in (StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT) or self.is_fault
+
+    @property
+    def runs_action(self) -> bool:
+        """Whether it runs a part of the action's own lines, and no handler."""
+        return self in (StepRole.START, StepRole.RESUME, StepRole.END)
+
 
 #: The steps that bring a waiting action nearer to its end, without a timeout.
 DELIVERIES: Final = (StepRole.HANDLE, StepRole.RESUME, StepRole.END)

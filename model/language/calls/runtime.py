@@ -130,7 +130,7 @@ def _mark(action: ActionFunction, function: Function, by: type[Struct] | None, o
     if origin.role is StepRole.START:
         start = replace(action, function=function, describe=None, draws=None, _origin=origin)
         return replace(start, fairness=None, fair_each=None, fair_where=None) if origin.is_abandoned else start
-    is_fault = origin.role in (StepRole.TEAR, StepRole.ASSERT)
+    is_fault = origin.role.is_fault
     fairness = None if is_fault or (origin.role is StepRole.RESUME and origin.is_abandoned) else Fairness.WEAK
     actor = as_domain(by) if by else action._by
     return ActionFunction(function, fairness=fairness, _is_fault=is_fault, _by=actor, _origin=origin)

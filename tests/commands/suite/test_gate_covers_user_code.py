@@ -9,6 +9,7 @@ from tiny_protocols import source
 
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.commands.suite.unused import unused_by
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.search import find_specs
@@ -56,7 +57,8 @@ def named(result, key, kind):
 
 
 def slips(file):
-    return [place.line for place in traits_of(load_spec(file).protocol_source).misnaming_warnings()]
+    warnings = traits_of(load_spec(file).protocol_source).list_warnings()
+    return [warning.place.line for warning in warnings if warning.kind is FindingKind.MISNAMED]
 
 
 @pytest.mark.slow

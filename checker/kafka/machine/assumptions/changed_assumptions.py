@@ -49,7 +49,6 @@ from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec.keys import ELECTION, START
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
-from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.staging.step_invariants import StepInvariant, substitute_cells
@@ -79,7 +78,8 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
     yield from _check_initial_values(pair, source_diff)
     for step in copy.steps:
         # A crash within a step, or a failed `assert`, only adds to what the checked steps can do.
-        if step.action not in pair.edited_actions or pair.get_role(step) in (StepRole.TEAR, StepRole.ASSERT):
+        role = pair.get_role(step)
+        if step.action not in pair.edited_actions or (role and role.is_fault):
             continue
         # The twin is the original's step with the same action and arguments. A new step has none.
         original_step = pair.twin(step)

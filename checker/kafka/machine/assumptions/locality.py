@@ -93,10 +93,7 @@ def find_non_local_uses(
     """
     # Actions that the language adds, such as losing a message, are not checked.
     # Nor are those that only repeat what the steps between an action's awaits do, or run none of its lines.
-    repeating_roles = StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT, StepRole.TEAR, StepRole.ASSERT
-    actions_in_user_file = {
-        action.name for action in pair.copy.actions if action._is_new and action._role not in repeating_roles
-    }
+    actions_in_user_file = {action.name for action in pair.copy.actions if action._is_new and not action._is_repetition}
     steps = [step for step in pair.copy.steps if pair.is_custom(step) and step.action in actions_in_user_file]
     original_names_actors = pair.base.is_typed  # that of release 0.6.0 does not
     if not steps or not original_names_actors:

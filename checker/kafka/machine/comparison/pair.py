@@ -172,8 +172,8 @@ class MachinePair(Twins):
 
     def as_written(self, step: Step) -> Step:
         """Return a step between two awaits under the name of its action, whose twin is then its precedent."""
-        is_part = self.get_role(step) in (StepRole.START, StepRole.RESUME, StepRole.END)
-        return replace(step, action=get_written_name(step.action)) if is_part else step
+        role = self.get_role(step)
+        return replace(step, action=get_written_name(step.action)) if role and role.runs_action else step
 
     def find_owner(self, cell: Cell) -> str | None:
         """Return the party that stores a cell, if any. It does not own a message that it stores."""

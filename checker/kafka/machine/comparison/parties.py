@@ -19,7 +19,6 @@ from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declare
 from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker.kafka.machine.originals.description import CONTROLLER, Role
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.messages.messages import RECEIVER, SENDER
 from tidegauge.model.language.protocol import Cell, Step
 from tidegauge.model.language.staging.step_invariants import substitute_cells
@@ -41,8 +40,7 @@ class Parties:
     def can_lose_message(self, name: str) -> bool:
         """Whether the action's steps are cut. Those between an action's awaits are, and not those that repeat them."""
         action = self.pair.copy.action_named[name]
-        is_repetition = action._role in (StepRole.PROMPT, StepRole.END, StepRole.TIMEOUT)
-        return action._is_new and not (action._is_fault or is_time(action) or is_repetition)
+        return action._is_new and not (action._is_fault or is_time(action) or action._is_repetition)
 
     def has_answer(self, name: str) -> bool:
         """Whether the partner's answer is at hand before the action's first line."""

@@ -30,9 +30,9 @@ from tidegauge.checker.study.operations.disk.metadata_records import NO_LEADER
 from tidegauge.checker.study.operations.disk.partitions import Block, Partition, Ranks
 from tidegauge.checker.study.operations.disk.replicas import Epochs, loaded_epochs
 from tidegauge.checker.study.operations.disk.wording import settings_text
+from tidegauge.checker.study.spec.earlier import merged_name
 from tidegauge.checker.study.spec.settings import split_settings
 from tidegauge.checker.study.spec.source import KafkaSource
-from tidegauge.checker.study.spec.traits import merged_name
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Bounds, Initial, InitialReplica, Variant
 from tidegauge.model.language.domains import individual_name

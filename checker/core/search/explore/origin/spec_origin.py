@@ -45,7 +45,7 @@ def _collect_model_choices(spec: Spec | None, protocol: Protocol) -> ModelChoice
         return ModelChoices(properties, list(protocol.witness_names), protocol.name)
     traits = traits_of(spec.protocol_source)
     is_shipped = traits.is_shipped
-    defaults = traits.default_features()
+    defaults = traits.earlier.default_features()
     document = json.loads(json.dumps(spec.model_document()))  # so that it equals what is read back from a checkpoint
     return ModelChoices(
         properties,
