@@ -1,4 +1,4 @@
-"""Checks a spec of the full model that leaves its bounds to the checker, as that of a truncation policy does.
+"""Checks a spec that is no machine, but leaves its bounds to the checker, as that of a truncation policy does.
 
 Its invariants and `Recoverability` are decided as an edit of the small machine, and so for any cluster. A bound, a
 query or a method on the command line asks for the full model at fixed bounds instead.

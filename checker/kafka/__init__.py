@@ -1,1 +1,1 @@
-"""What the checker knows of Kafka: the specs of the full model, machines, and what a user's code restricts."""
+"""What the checker knows of Kafka: machines, truncation policies, and what a user's code restricts."""

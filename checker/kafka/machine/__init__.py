@@ -3,7 +3,7 @@
 The shipped machine that the copy began as is its original. A step is an action with its arguments, and counts as edited
 if the original lacks it or defines it differently. Each part imports only from those below it:
 
-    policies      lets the small machine stand in for a truncation policy of the full model
+    policies      checks a truncation policy as an edit; `policy_specs` and `policy_source` give its spec
     traits        answers the generic checker's questions
     edits         says what the user has changed. `deviations` and `examples` explain a counterexample and a finding,
                   and `implementation` informs `testgen`

@@ -100,7 +100,7 @@ def find_harsher_lemmas(check: MachineCheck, plan: Plan) -> Iterator[HarsherLemm
 
 def check_without_shortcuts(conclusion: Conclusion, plan: Plan) -> Iterator[Finding | Difference]:
     """Check the invariants and `Recoverability`, as far as they hold, at each size until a run overturns one."""
-    if get_edits(conclusion.spec).is_policy:  # the question is about the full model, which has the same shortcuts
+    if get_edits(conclusion.spec).is_policy:  # the question is about a model with the same shortcuts
         return
     names = list_holding(conclusion)
     with Checklist(conclusion.clock.observer, CAVEATS_TITLE).show_side_work("Searching without the shortcuts"):

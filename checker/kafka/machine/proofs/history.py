@@ -54,7 +54,7 @@ def imports_facts(trees: Iterable[ast.Module]) -> bool:
 
 
 def auxiliary_lemmas(auxiliaries: Auxiliaries, restated_terms: Container[str]) -> list[PredicateFunction]:
-    """Return the lemmas that the full model lacks: simple facts, those about the history, and the guessed ones."""
+    """Return the lemmas that the original lacks: simple facts, those about the history, and the guessed ones."""
     lemmas = [*simple_facts.LEMMAS]
     if MAY_LACK in restated_terms:
         lemmas += lost_tails.LEMMAS
