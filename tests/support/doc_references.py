@@ -40,12 +40,12 @@ PAGE_MODULES: Final = {
 WITHOUT_ENTRY: Final = {
     "[The language](/docs/language.md#types) describes": "Enum BoundedList FullDict Individual NotNone",
     "[Editing the state machine](/docs/machine.md#a-client-or-a-store) describes": "Actor Time",
-    "[Domains without types](/model/kafka/docs/domains.md) describes": """
+    "[Domains without types](/model/study/docs/domains.md) describes": """
         Bool Dict Map Option Record record Scalarset Sequence Set""",
     "[Truncation policies](/docs/policies.md#the-three-functions) describes": "UNDEFINED",
-    "[Mechanisms](/model/kafka/docs/mechanisms.md) describes": """
+    "[Mechanisms](/model/study/docs/mechanisms.md) describes": """
         Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
-    "[The explicit dialect](/model/kafka/docs/explicit-dialect.md) describes": """
+    "[The explicit dialect](/model/study/docs/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
     "[The language](/docs/language.md#properties) describes": """
         always_reachable progress quiet situation terminal""",

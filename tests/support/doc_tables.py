@@ -209,7 +209,7 @@ def known_bugs():
         rules = [f"{name}={rule}" for name, rule in written.items()]
         if set(rules) & set(MUTATIONS) and "KAFKA-" not in spec.source:
             continue
-        link = f"[{spec.name.removesuffix('-broken')}]({spec.name}.toml)"
+        link = f"[{spec.name.removesuffix('-broken')}](study/{spec.name}.toml)"
         rows.append((spec.title, spec.source, link))
     return table(("Bug", "Source", "Spec"), rows)
 
