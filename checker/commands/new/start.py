@@ -143,7 +143,7 @@ def start_machine(folder: Path, messages: bool = False, storage: bool = False) -
 
 
 def start_protocol(folder: Path) -> Started:
-    """Create a project with a small typed protocol that is not Kafka, its spec, and a test that runs it as Python."""
+    """Create a project with a small typed protocol that is not Kafka, its spec, a test and a CI job."""
     name = require_usable_folder(folder)
     templates = {
         "design.py": "design.py.txt",
@@ -151,8 +151,8 @@ def start_protocol(folder: Path) -> Started:
         f"test_{name.replace('-', '_')}.py": "design-test.py.txt",
         ".gitignore": "gitignore.txt",
     }
-    write_folder(folder, {file: render_template(template, {}) for file, template in templates.items()})
-    return Started(tuple(templates))
+    texts = {file: render_template(template, {}) for file, template in templates.items()}
+    return _write_with_workflow(folder, name, texts, needs_new_workflow=False)
 
 
 def require_usable_folder(folder: Path) -> str:
