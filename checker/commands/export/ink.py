@@ -54,13 +54,13 @@ def document(size: tuple[int, int], title: str, description: str, elements: Iter
 
 
 def _build_dark_style() -> str:
-    """Return a style sheet that swaps the colours if the viewer prefers dark mode."""
+    """Return a style sheet that swaps the colours if the viewer prefers dark mode. Paper stays white."""
     rules = (
         f'[{attribute}="{light}"]{{{attribute}:{dark}}}'
         for light, dark in DARK.items()
         for attribute in ("fill", "stroke")
     )
-    return f"<style>@media (prefers-color-scheme: dark) {{{''.join(rules)}}}</style>"
+    return f"<style>@media screen and (prefers-color-scheme: dark) {{{''.join(rules)}}}</style>"
 
 
 def label(

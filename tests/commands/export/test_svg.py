@@ -88,7 +88,7 @@ def test_only_plain_attributes() -> None:
     picture = of(truncated())
     assert not re.search(r" style=|class=|<script", picture)
     (style,) = re.findall(r"<style>(.*)</style>", picture)
-    assert style.startswith("@media (prefers-color-scheme: dark) {")
+    assert style.startswith("@media screen and (prefers-color-scheme: dark) {")
 
 
 def test_every_colour_has_another_in_the_dark() -> None:
