@@ -7,9 +7,10 @@ original's, and blames the steps that the violation needs. Formulas do not say w
 those lines read, so `core/trace/execution.py` runs the step's Python again under the profiler.
 
 Pictures draw each message as an arrow. Kafka's model has no queues, so `model/kafka/display/network.py` infers the
-messages in flight from its variables. `diagram` follows each message until it is received or lost, and `flights` does
-the same for a `Messages` variable. One drawing serves SVG, HTML and the explorer. No variable stores a truncation's
-request and response, or the result of a user's function, so a report runs that code again too.
+messages in flight from its variables. `diagram` follows each message until it is received or lost, and adds the
+messages that `model/language/flights.py` lists for calls and `Messages` variables. Every format draws that one list. No
+variable stores a truncation's request and response, or the result of a user's function, so a report runs that code
+again too.
 
 In an edited machine, the cause marks each edited step that the violation needs, and quotes its edited lines. If
 recovery is stuck, one step of each new action is marked too, since the bug may be that the action ignores a message.

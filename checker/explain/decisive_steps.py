@@ -14,11 +14,11 @@ from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.trace.last_step import holds_on_arrival
 from tidegauge.checker.core.trace.reason import deciding_paths
 from tidegauge.checker.core.trace.trace import Trace
-from tidegauge.checker.explain.flights import Flight, declared_flights
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.calls.wording import find_call, list_deliveries
 from tidegauge.model.language.evaluate import apply, enabled
+from tidegauge.model.language.flights import Flight, record_messages
 from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.show import differences
 from tidegauge.model.language.staging.step_invariants import StepInvariant
@@ -32,32 +32,37 @@ class DecisiveStep(NamedTuple):
 
 def find_needed_message(trace: Trace) -> DecisiveStep | None:
     """Return the last timeout or loss without which the run does no harm, or else the last such delay."""
-    flights, _ = declared_flights(trace)
-    flights.sort(key=lambda flight: flight.ended or 0, reverse=True)
+    history = record_messages(trace.protocol, trace.steps, trace.states)
+    flights = sorted((*history.flights, *history.pauses), key=lambda flight: flight.ended or 0, reverse=True)
     with suppress(ModelFault):
         return next(_find_losses(trace, flights), None) or next(_find_delays(trace, flights), None)
     return None
 
 
 def _find_losses(trace: Trace, flights: Sequence[Flight]) -> Iterator[DecisiveStep]:
-    for flight, number in ((flight, flight.ended) for flight in flights if flight.ended):
+    losses = {flight.ended: flight for flight in reversed(flights) if flight.is_lost}
+    for number in range(len(trace.steps), 0, -1):
         action = trace.protocol.action_named[trace.steps[number - 1].action]
-        is_timeout = action._role is StepRole.TIMEOUT
-        is_lost = flight.is_lost and action._is_fault
-        if (is_timeout or is_lost) and not _does_harm(trace, [*trace.steps[: number - 1], *trace.steps[number:]]):
-            call = find_call(action)
-            fault = f"gives up the call of {call.wait}" if is_timeout and call else f"loses the {_name_message(flight)}"
+        if action._role is StepRole.TIMEOUT and (call := find_call(action)):
+            fault = f"gives up the call of {call.wait}"
+        elif action._is_fault and number in losses:
+            fault = f"loses the {_name_message(losses[number])}"
+        else:
+            continue
+        if not _does_harm(trace, [*trace.steps[: number - 1], *trace.steps[number:]]):
             yield DecisiveStep(number, fault, "Without it, the other steps would do no harm.")
 
 
 def _find_delays(trace: Trace, flights: Sequence[Flight]) -> Iterator[DecisiveStep]:
     for flight in flights:
-        if flight.ended and not flight.is_lost and flight.ended > flight.sent + 1:
+        # The step that handles a request after its timeout is not enabled any sooner.
+        since = flight.abandoned or flight.sent
+        if flight.ended and not flight.is_lost and flight.ended > since + 1:
             steps = [*trace.steps]
-            steps.insert(flight.sent, steps.pop(flight.ended - 1))
-            if enabled(steps[flight.sent], trace.states[flight.sent]) and not _does_harm(trace, steps):
-                remark = f"It has waited since step {flight.sent}, and right after that step it would do no harm."
-                call = find_call(trace.protocol.action_named[steps[flight.sent].action])
+            steps.insert(since, steps.pop(flight.ended - 1))
+            if enabled(steps[since], trace.states[since]) and not _does_harm(trace, steps):
+                remark = f"It has waited since step {since}, and right after that step it would do no harm."
+                call = find_call(trace.protocol.action_named[steps[since].action])
                 is_pause = call and not call.handler
                 fault = (
                     f"resumes late after {call.wait}" if call and is_pause else f"takes a late {_name_message(flight)}"

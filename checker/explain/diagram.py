@@ -9,8 +9,8 @@ Each action may also draw arrows and notes for its own step. Those are matched w
 appears twice. An `Event` is the appearance of a flight in one step's row of the diagram.
 
 For each step, `_follow_listed_messages` ends the delivered flights, pairs the listed messages with old or new flights,
-and builds the row. A model may also keep messages in real variables (`Messages`). `flights.py` follows those, `follow`
-merges the two sources, and `diagram_of` adds the participants.
+and builds the row. A model may also keep messages in real variables (`Messages`). `record_messages` lists those,
+`follow` merges the two sources, and `diagram_of` adds the participants.
 """
 
 from __future__ import annotations
@@ -19,15 +19,23 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from tidegauge.checker.core.trace import Trace
-from tidegauge.checker.explain.flights import Event, Flight, declared_flights
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import callbacks
 from tidegauge.model.language.drawing import Lane
+from tidegauge.model.language.flights import Flight, record_messages
 from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.messages.network import Dropped, InFlight
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import drawn_step, snapshot
 from tidegauge.model.language.values.arguments import arguments_of
+
+
+@dataclass(frozen=True, slots=True)
+class Event:
+    """The start or the end of a flight, or both, with the step's own words for it if it has any."""
+
+    flight: Flight
+    text: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,13 +51,24 @@ class Diagram:
 
     def in_flight(self, number: int, only_new: bool = False) -> list[str]:
         """Describe the messages in flight after a step. Equal messages to several receivers share an entry."""
-        receivers: dict[tuple[int, str, str], list[str]] = {}
+        receivers: dict[tuple[str, str], list[str]] = {}
         for flight in self.flights:
-            is_sent = flight.sent == number if only_new else flight.sent <= number
-            if is_sent and (flight.ended is None or number < flight.ended):
-                key = (flight.sent, flight.message.sender, flight.message.text)
-                receivers.setdefault(key, []).append(flight.message.receiver)
-        return [f"{sender} → {', '.join(names)}: {text}" for (_, sender, text), names in receivers.items()]
+            if flight.is_in_flight(number) and not (only_new and flight.is_in_flight(number - 1)):
+                text = f"{flight.message.text}, {flight.describe_origin(number)}"
+                receivers.setdefault((flight.message.sender, text), []).append(flight.message.receiver)
+        return [f"{sender} → {', '.join(names)}: {text}" for (sender, text), names in receivers.items()]
+
+    def label_end(self, event: Event) -> str:
+        """Return the text for the end of an arrow."""
+        flight = event.flight
+        # The event has this step's words for the message. They may be empty, or only the end of the message's own
+        # text, as "offset 1" is of "fetch, offset 1". The message's text then says more.
+        text = flight.message.text if flight.message.text.endswith(event.text) else event.text
+        if flight.is_lost and not event.text:
+            text = f"{flight.fate if self.networks else 'never applied'}: {text}"
+        if flight.is_late:
+            return f"LATE, {flight.describe_origin()}: {text}"
+        return f"{text}, {flight.describe_origin()}" if self.networks and flight.sent != flight.ended else text
 
 
 def diagram_of(
@@ -64,24 +83,52 @@ def diagram_of(
         return None
     mentioned_names = [name for flight in flights for name in _channel(flight.message)]
     mentioned_names += [name for row in rows for event in row if isinstance(event, Note) for name in event.over]
-    # A lane and a message may spell a name in different case. A lane without a log (`cells`) is drawn only if a message
-    # or a note mentions it.
+    # A lane and a message may spell a name in different case.
     spellings = {name.casefold(): name for name in mentioned_names}
-    lane_names = [lane.name for lane in lanes if lane.cells is not None or lane.name.casefold() in spellings]
+    damage = dict(losses)
+    network_names = tuple(networks(trace.protocol.variables))
+    # Any log (`cells`) is drawn in a run of Kafka alone. A design's own messages may not concern an idle broker at all.
+    has_all_logs = not (network_names and mentioned_names)
+    lane_names = [
+        lane.name
+        for lane in lanes
+        if lane.name.casefold() in spellings
+        or (lane.cells is not None and (has_all_logs or lane.cells or lane.name in damage))
+    ]
     participants = tuple(
         dict.fromkeys((*(spellings.get(name.casefold(), name) for name in lane_names), *mentioned_names))
     )
-    return Diagram(participants, tuple(flights), tuple(rows), dict(losses), tuple(networks(trace.protocol.variables)))
+    return Diagram(participants, tuple(flights), tuple(rows), damage, network_names)
 
 
 def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     """Return all messages in the order of sending, and the events of each step."""
     listed, rows = _follow_listed_messages(trace)
-    declared, events = declared_flights(trace)
-    for flight in declared:
-        flight.is_late = any(_overtakes(other, flight) for other in (*listed, *declared))
-    rows = [(*receipts, *row, *later_events) for row, (receipts, later_events) in zip(rows, events, strict=True)]
-    return sorted((*listed, *declared), key=lambda flight: flight.sent), rows
+    declared = record_messages(trace.protocol, trace.steps, trace.states).flights
+    addressed = [flight for flight in declared if flight.message.receiver]
+    for flight in addressed:
+        flight.is_late = any(_overtakes(other, flight) for other in (*listed, *addressed))
+    rows = [tuple(_add_declared_events(row, declared, number)) for number, row in enumerate(rows)]
+    return sorted((*listed, *addressed), key=lambda flight: flight.sent), rows
+
+
+def _add_declared_events(row: Iterable[Event | Note], flights: list[Flight], number: int) -> Iterator[Event | Note]:
+    """Yield a step's arrivals, its own drawing, its losses and its departures.
+
+    An arrow is labelled at its end, or at its start if it never ends. A message without a receiver becomes a note.
+    """
+    ended = [flight for flight in flights if flight.ended == number and flight.message.receiver]
+    yield from (Event(flight) for flight in ended if not flight.is_lost)
+    yield from row
+    yield from (Event(flight) for flight in ended if flight.is_lost)
+    for flight in (flight for flight in flights if flight.sent == number):
+        message = flight.message
+        if not message.receiver:
+            yield Note((message.sender,), f"sends {message.text}")
+        elif flight.ended is None:
+            yield Event(flight, f"in flight to {message.receiver}: {flight.label}")
+        else:
+            yield Event(flight)
 
 
 def _follow_listed_messages(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
@@ -144,7 +191,7 @@ def _end_flights(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -
     for flight, pending in in_flight.items():
         if pending.arrives(*step_details) or pending.replaces(*step_details):
             flight.ended = number
-            flight.is_lost = not pending.arrives(*step_details)
+            flight.is_lost = flight.is_replaced = not pending.arrives(*step_details)
 
 
 def _match_flights(

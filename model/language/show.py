@@ -44,8 +44,8 @@ from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Messages, networks
 from tidegauge.model.language.messages.traffic import (
     Letter,
-    actors,
     count_messages,
+    name_actor,
     name_endpoint,
     parameters,
     traffic,
@@ -255,19 +255,10 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     messages = messages.without_calls()
     if messages.fault and messages.received:
         return f"The network {messages.fault}s {_format_messages(messages.received)}."
-    # A step receives the messages that are its arguments, and reads any others that it depends on. Whatever else has
-    # left the network was dropped.
-    dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
-    # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out. A message's `region`
-    # identifies its list.
-    evicted = [
-        message
-        for message in dropped
-        if message.kind.per_pair and any(sent.region == message.region for sent in messages.sent)
-    ]
-    dropped = [message for message in dropped if message not in evicted]
+    # A step receives the messages that are its arguments, and reads any others that it depends on.
+    dropped = [message for message in messages.dropped if message not in messages.replaced]
     parts = {"receives": messages.received, "reads": messages.read, "discards": dropped, "sends": messages.sent}
-    parts["the network loses"] = evicted
+    parts["the network loses"] = messages.replaced
     text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:
         return description + effects
@@ -352,20 +343,19 @@ def _run_callback(
 
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
-    """Return a step's arrows and notes in a sequence diagram. The default is its sentence, over its participants."""
+    """Return a step's arrows and notes in a sequence diagram. The default is its sentence, over its actor."""
     if protocol._cut_step and (cut := protocol._cut_step(step, before, after)):
         return cut.drawing
     action = protocol.action_named[step.action]
-    for message in parameters(protocol, step, before).values():
-        is_lost = message.kind.is_lossy and step.action == f"lose_{message.kind.name}"
-        if is_lost and name_endpoint(protocol, message, RECEIVER):
-            return ()  # the message's own arrow ends short
+    messages = traffic(protocol, step, before, after)
+    if messages.fault:
+        return (Note((), sentence(protocol, step, before, after)),)
     edit = _find_edit(protocol, step, before, after)
     actor = edit.actor if edit else ""
     has_original_effect = edit is None or edit.original_after == after
     remark = ""
     calls = [draw_message(protocol, message) for message in list_prompt_messages(protocol, step, before)]
-    participants = (actor,) if actor else actors(protocol, step, before, after)
+    participants = tuple(filter(None, [actor or name_actor(protocol, step, messages)]))
     if action.draws is not None:
         try:
             elements = _run_callback(protocol, step, before, after, "draws", callbacks.steps_drawn)
@@ -379,7 +369,10 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
         except ModelError as error:
             # The original's callback may well fail on a state that only the edit reaches, which is no user's error.
             remark = f" ({callbacks.remark(error)})" if has_original_effect else ""
-    return (*calls, Note(participants, "".join(_describe_action(protocol, step, before, after)) + remark))
+    text = "".join(_describe_action(protocol, step, before, after))
+    if participants and not (edit or action.describe or action._is_derived):  # the text is only the action's call
+        text = f"{participants[0]} runs {text.removesuffix('()')}"
+    return (*calls, Note(participants, text + remark))
 
 
 def draw_message(protocol: Protocol, message: Letter) -> Message:
@@ -388,7 +381,11 @@ def draw_message(protocol: Protocol, message: Letter) -> Message:
     kind = message.kind
     if kind.call:
         return Message(sender, receiver, label_message(message), is_answer=kind.call.role is MessageRole.RESPONSE)
-    return Message(sender, receiver, message_text(kind, shown_message(kind, message.codes), without=(SENDER, RECEIVER)))
+    # The arrow shows its ends, so the text has them only if there is no other field.
+    ends = {SENDER, RECEIVER}
+    if kind.record.fields.keys() <= ends:
+        ends.clear()
+    return Message(sender, receiver, message_text(kind, shown_message(kind, message.codes), without=ends))
 
 
 def want_tellable(protocol: Protocol) -> None:

@@ -147,7 +147,7 @@ def test_an_equal_request_replaces_the_one_in_flight():
     trace = take(spec, "the start of ask(me=A)", "ask(me=A)", "the start of ask(me=A)", "put for ask(me=A)")
     assert ["replaces" in text for text in trace.sentences()] == [False, False, True, False]
     flights = [flight for flight in follow(trace)[0] if flight.message.text == "put(value=1)"]
-    assert [(flight.sent, flight.ended, flight.fate) for flight in flights] == [(1, 3, "lost"), (3, 4, "received")]
+    assert [(flight.sent, flight.ended, flight.fate) for flight in flights] == [(1, 3, "replaced"), (3, 4, "received")]
 
 
 def test_a_call_that_is_answered_at_once_has_its_arrows():

@@ -15,9 +15,9 @@ from typing import Final
 from tidegauge.checker.base.text import printable, wrap
 from tidegauge.checker.commands.export.labels import edge_label, edge_sentence, node_label, parameters
 from tidegauge.checker.commands.export.state_graph import Edge, Node, StateGraph
-from tidegauge.checker.explain.flights import Flight
 from tidegauge.checker.explain.record_history import identity
 from tidegauge.model.language.drawing import Lane
+from tidegauge.model.language.flights import Flight
 from tidegauge.model.language.lanes import drawn
 from tidegauge.model.language.show import to_json
 
@@ -48,7 +48,7 @@ _ASIDE: Final = {"style": "rounded,filled,dashed", "color": "#9aa5b1", "fillcolo
 _TRACE_EDGE: Final = {"weight": "50", "penwidth": "2"}  # the trace goes straight down, whatever else there is
 _ASIDE_EDGE: Final = {"style": "dashed", "color": "#9aa5b1", "fontcolor": "#616e7c"}
 _MESSAGE_EDGE: Final = {"style": "dotted", "color": "#0b5cad", "fontcolor": "#0b5cad", "fontsize": "9", "weight": "0"}
-_ARROWHEADS: Final = {"received": "vee", "lost": "tee", "in flight": "odot"}
+_ARROWHEADS: Final = {"received": "vee", "lost": "tee", "replaced": "tee", "in flight": "odot"}
 
 
 # DOT
@@ -71,7 +71,7 @@ def dot(graph: StateGraph) -> str:
 
 def _describe_message(flight: Flight) -> str:
     fate = "" if flight.fate == "received" else f" ({flight.fate})"
-    return f"{flight.message.sender} → {flight.message.receiver}: {flight.message.text}{fate}"
+    return f"{flight.message.sender} → {flight.message.receiver}: {flight.label}{fate}"
 
 
 def _style_node(graph: StateGraph, node_index: int, node: Node) -> dict[str, str]:
@@ -192,7 +192,9 @@ def _message_attributes(flight: Flight) -> dict[str, str]:
         "receiver": flight.message.receiver,
         "sent": str(flight.sent),
         "ended": "" if flight.ended is None else str(flight.ended),
-        "fate": flight.fate,
+        "fate": "lost" if flight.is_lost else flight.fate,
+        "replaced": "true" if flight.is_replaced else "false",
+        "abandoned": "" if flight.abandoned is None else str(flight.abandoned),
     }
 
 

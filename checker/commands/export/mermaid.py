@@ -1,6 +1,7 @@
 """A trace as a Mermaid sequence diagram, which GitHub and many editors draw inline in Markdown.
 
-The protocol defines how a step is drawn (`language/sequence_diagram.py`); this module only writes Mermaid's syntax.
+`explain/diagram.py` says what each step draws, and this module only writes Mermaid's syntax. Mermaid's arrows take no
+time, so each stands in the step that ends it, or in the step that sends it if it is still in flight.
 """
 
 from __future__ import annotations
@@ -13,17 +14,17 @@ from tidegauge.checker.base.text import printable, wrap
 from tidegauge.checker.commands.export.picture.summary import describe_case
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.explain.cause import cause_of
-from tidegauge.checker.explain.flights import declared_flights
-from tidegauge.model.language.messages.network import Dropped
+from tidegauge.checker.explain.diagram import Diagram, Event, diagram_of
 from tidegauge.model.language.protocol import Protocol
-from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
-from tidegauge.model.language.show import drawn_step
+from tidegauge.model.language.sequence_diagram import Note
 from tidegauge.model.language.values.arguments import node_names
 
 LINE: Final = 46  # columns of a text
 WIDE_LINE: Final = 72  # of a text over all participants
 EMPTY: Final = "#160;"
 NAMELESS: Final = "state"  # the participant for notes if the protocol names none
+#: By a message's fate. A response has a further dash.
+_ARROWS: Final = {"received": "->>", "lost": "-x", "replaced": "-x", "in flight": "-)"}
 
 _PLAIN_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*")
 # `wrap:` is a command to Mermaid.
@@ -43,16 +44,10 @@ def mermaid(trace: Trace, title: str) -> str:
 class _Diagram:
     def __init__(self, trace: Trace) -> None:
         self._trace = trace
-        self._steps = [
-            drawn_step(trace.protocol, step, before, after)
-            for step, before, after in zip(trace.steps, trace.states, trace.states[1:], strict=False)
-        ]
-        for flight in declared_flights(trace)[0]:  # Mermaid's arrows take no time, so each is drawn where it ends
-            if flight.ended and flight.is_lost:
-                self._steps[flight.ended - 1] += (Dropped((), f"lost: {flight.message.text}", flight.message),)
-            elif flight.ended:
-                self._steps[flight.ended - 1] = (flight.message, *self._steps[flight.ended - 1])
-        participants = _order_participants(trace.protocol, [element for step in self._steps for element in step])
+        diagram = diagram_of(trace, (), (), needs_messages=False)
+        assert diagram is not None
+        self._steps = [[*_list_elements(diagram, number)] for number in range(len(trace.states))]
+        participants = _order_participants(trace.protocol, diagram.participants)
         self._ids = {name: _make_identifier(name, index) for index, name in enumerate(participants)}
 
     def render_lines(self, title: str) -> Iterator[str]:
@@ -62,30 +57,28 @@ class _Diagram:
             yield f"    participant {identity}" + ("" if identity == name else f" as {_escape_text(name)}")
         yield f"    Note over {self._format_span(())}: {_wrap_and_escape(title, WIDE_LINE)}"  # a title would be cut off
         cause = cause_of(self._trace)
-        for number, step in enumerate(self._steps, start=1):
+        last = len(self._trace.steps)
+        for number, step in enumerate(self._steps):
             # The steps of a liveness violation repeat from the state `loop` onwards.
             if self._trace.loop == number - 1:
                 yield "    loop forever"
             for index, element in enumerate(step):
-                yield f"    {self._render_element(element, '' if index else f'{number}. ')}"
+                yield f"    {self._render_element(element, '' if index or not number else f'{number}. ')}"
             # A cause may lie in an attempt to recover, which is not drawn. It then follows the last step.
-            if cause and min(cause.step, len(self._steps)) == number:
+            if cause and min(cause.step, last) == number:
                 yield from self._render_highlight((cause.heading, *cause.texts), "230, 160, 0")
-        if self._trace.loop is not None and self._trace.loop < len(self._steps):
+        if self._trace.loop is not None and self._trace.loop < last:
             yield "    end"
         if self._trace.is_counterexample:
             yield from self._render_violation()
 
-    def _render_element(self, element: Drawn, prefix: str) -> str:
-        match element:
-            case Message(sender, receiver, text, is_answer):
-                arrow = "-->>" if is_answer else "->>"
-                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrap_and_escape(prefix + text)}"
-            case Dropped(_, text, Message(sender, receiver, _, is_answer)):
-                arrow = "--x" if is_answer else "-x"
-                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrap_and_escape(prefix + text)}"
-            case Note(over, text):
-                return f"Note over {self._format_span(over)}: {_wrap_and_escape(prefix + text)}"
+    def _render_element(self, element: Event | Note, prefix: str) -> str:
+        text = _wrap_and_escape(prefix + element.text)
+        if isinstance(element, Note):
+            return f"Note over {self._format_span(element.over)}: {text}"
+        message = element.flight.message
+        arrow = "-" * message.is_answer + _ARROWS[element.flight.fate]
+        return f"{self._ids[message.sender]}{arrow}{self._ids[message.receiver]}: {text}"
 
     def _format_span(self, over: tuple[str, ...]) -> str:
         """Mermaid's notes stand over one participant, or over all from one to another."""
@@ -106,22 +99,27 @@ class _Diagram:
         yield "    end"
 
 
-def _order_participants(protocol: Protocol, elements: list[Drawn]) -> list[str]:
+def _list_elements(diagram: Diagram, number: int) -> Iterator[Event | Note]:
+    """Yield a step's notes, and an event with its full text for each arrow that stands in the step."""
+    for element in diagram.rows[number]:
+        if isinstance(element, Note):
+            yield element
+        elif element.flight.ended == number:
+            yield Event(element.flight, diagram.label_end(element))
+        elif element.text and element.flight.ended is not None:
+            yield Note((element.flight.message.sender,), f"sends {element.text}")
+    for flight in diagram.flights:
+        if flight.sent == number and flight.ended is None:
+            yield Event(flight, f"in flight: {flight.label}")
+
+
+def _order_participants(protocol: Protocol, mentioned_names: Sequence[str]) -> list[str]:
     """Return the participants. A scalarset (a set of interchangeable names, such as the replicas) comes after the
     other participants, with all its members or none.
     """
-    mentioned_names = dict.fromkeys(name for element in elements for name in _list_participants(element))
     members = [node_names(protocol, scalarset).values() for scalarset in protocol.scalarsets]
-    shown_members = [name for group in members if mentioned_names.keys() & set(group) for name in group]
+    shown_members = [name for group in members if set(mentioned_names) & set(group) for name in group]
     return [name for name in mentioned_names if name not in shown_members] + shown_members or [NAMELESS]
-
-
-def _list_participants(element: Drawn) -> tuple[str, ...]:
-    match element:
-        case Message(sender, receiver) | Dropped(message=Message(sender, receiver)):
-            return sender, receiver
-        case Note(over):
-            return over
 
 
 def _make_identifier(name: str, index: int) -> str:

@@ -12,6 +12,10 @@ The diagram has three uses:
 - Alone, it has all the text.
 - Beside panels that show the states, each row is at least as high as its panel, and omits the panel's sentence.
 - In a compact picture, rows are low, text may cross other lines, and the step where things went wrong is shaded.
+
+A design's own messages and calls often pass other actors, and their steps have long sentences. Such a diagram has all
+text in a column to the right of the lines. An arrow there runs down beside its sender's line, and crosses to its
+receiver at a height of its own, so that it touches no text and no other step's dot.
 """
 
 from __future__ import annotations
@@ -35,9 +39,9 @@ from tidegauge.checker.commands.export.ink import (
     fitted,
     label,
 )
-from tidegauge.checker.explain.diagram import Diagram
-from tidegauge.checker.explain.flights import Event, Flight
+from tidegauge.checker.explain.diagram import Diagram, Event
 from tidegauge.checker.explain.frames import RECOVERY_ATTEMPT_HEADING, Timeline
+from tidegauge.model.language.flights import Flight
 from tidegauge.model.language.sequence_diagram import Note
 
 LINE_GAP: Final = 140  # between two lines
@@ -45,6 +49,9 @@ NUMBER_WIDTH: Final = 30  # the width of the steps' numbers
 _STUB_WIDTH: Final = 40  # of an arrow that is cut short
 _STUB_DROP: Final = 24  # how far such an arrow falls if it points to the next line
 _COMPACT_OVERHANG: Final = 240  # how much wider than its arrow a text may be in a compact picture
+_TEXT_COLUMN_GAP: Final = 56  # between the last line and the column of text
+#: The distances from its sender's line at which an arrow may run down.
+_TRACKS: Final = (17, 23, 29, 35, 41, 47)
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +74,9 @@ class Spacing:
         return self.x(participants - 1) + self.right
 
 
+_SPACING_WITH_TEXT_COLUMN: Final = Spacing(left=NUMBER_WIDTH + 44, right=290, size=12)
+
+
 class SpaceTime:
     """A diagram that is laid out. `tops` has the y at which each row begins, and at which the last one ends.
 
@@ -85,10 +95,11 @@ class SpaceTime:
         self._diagram = diagram
         self._timeline = timeline
         self._is_beside_panels = bool(heights)
-        self._spacing = spacing = spacing or Spacing()
+        self._spacing = spacing = spacing or (_SPACING_WITH_TEXT_COLUMN if diagram.networks else Spacing())
         self._line_height = spacing.size + 2
         self._x_by_name = {name: spacing.x(column) for column, name in enumerate(diagram.participants)}
         self.width = spacing.width(len(self._x_by_name))
+        self._text_x = self.width - spacing.right + _TEXT_COLUMN_GAP if diagram.networks else None
         # Play down irrelevant lost messages in a compact picture, and in a lone diagram of a trace with a known cause.
         self._unimportant_flights = (
             _find_unimportant_flights(diagram, timeline)
@@ -99,6 +110,7 @@ class SpaceTime:
         self._end_ys: dict[Flight, int] = {}
         self._dots: dict[int, int] = {}  # by a line's x, the y of the row's last note, where its messages start
         self._texts: list[str] = []
+        self._tracks: list[tuple[int, int, int]] = []  # the x, top and bottom of each stretch that an arrow runs down
         self._names = {name: fitted(name, LINE_GAP - 20, 13) for name in self._x_by_name}
         self.tops = [12 + 15 * max(map(len, self._names.values()), default=1)]
         # Lay out every row now, since an arrow can be drawn only once both of its ends have a position.
@@ -153,6 +165,7 @@ class SpaceTime:
                 if drawn.lane.dimmed and drawn.lane.name in self._x_by_name
             ):
                 yield f'<path d="M{x} {top}V{bottom}" stroke="{BAD}" stroke-width="3" stroke-dasharray="2 5"/>'
+        self._tracks = []
         # Late messages are drawn last, so that they lie on top.
         yield from map(self._draw_arrow, sorted(self._diagram.flights, key=lambda flight: flight.is_late))
         yield from self._texts
@@ -205,7 +218,7 @@ class SpaceTime:
         if flight in self._unimportant_flights and flight.ended == number:
             return y
         # A message within one step is a horizontal arrow, with its text above it.
-        if flight.sent == flight.ended and start != end:
+        if flight.sent == flight.ended and start != end and self._text_x is None:
             overhang = _COMPACT_OVERHANG if self._spacing.is_compact else -10  # or keep clear of both lines
             lines = fitted(event.text, abs(end - start) + overhang, self._spacing.size)
             self._write_text((start + end) // 2, y, lines, _choose_arrow_colour(flight), "middle")
@@ -221,15 +234,12 @@ class SpaceTime:
             )
         # Otherwise the message ends here. If its sending was not drawn, start the arrow in the row that sent it.
         self._start_ys.setdefault(
-            flight, y if flight.sent == number else self.tops[flight.sent] + self._spacing.padding
+            flight, y + 8 * (start != end) if flight.sent == number else self.tops[flight.sent] + self._spacing.padding
         )
         self._end_ys[flight] = y + 8
-        # The event has this step's words for the message. They may be empty, or only the end of the message's own
-        # text, as "offset 1" is of "fetch, offset 1". The message's text then says more.
-        text = message.text if message.text.endswith(event.text) else event.text
-        text = f"never applied: {text}" if flight.is_lost and not event.text else text
-        text = f"LATE, sent in step {flight.sent}: {text}" if flight.is_late else text
-        return self._place_beside_line(end, y, text, _choose_arrow_colour(flight), end < start)
+        return self._place_beside_line(
+            end, y, self._diagram.label_end(event), _choose_arrow_colour(flight), end < start
+        )
 
     def _place_data_loss(self, name: str, text: str, y: int) -> int:
         x = self._x_by_name.get(name, NUMBER_WIDTH + LINE_GAP // 2)
@@ -242,8 +252,12 @@ class SpaceTime:
         return y + height
 
     def _place_beside_line(self, x: int, y: int, text: str, colour: str, is_left: bool) -> int:
-        lines = self._wrap_beside_line(x, text, is_left)
-        self._write_text(x - 9 if is_left else x + 9, y, lines, colour, "end" if is_left else "start")
+        if self._text_x is None:
+            lines = self._wrap_beside_line(x, text, is_left)
+            self._write_text(x - 9 if is_left else x + 9, y, lines, colour, "end" if is_left else "start")
+        else:
+            lines = fitted(text, self.width - self._text_x - 8, self._spacing.size)
+            self._write_text(self._text_x, y, lines, colour, "start")
         return y + self._line_height * len(lines) + min(6, self._spacing.padding)
 
     def _wrap_beside_line(self, x: int, text: str, is_left: bool) -> list[str]:
@@ -274,7 +288,9 @@ class SpaceTime:
         # other lost message ends in a cross just before its receiver, and a delivered one in an arrowhead.
         to_x = x + (_STUB_WIDTH if distance > 0 else -_STUB_WIDTH)
         # A stub is flatter for a farther receiver, so that the stubs of a broadcast fan out.
-        to_y = y + _STUB_DROP * self._spacing.gap // max(LINE_GAP, abs(distance))
+        drop = _STUB_DROP if self._text_x is None else _STUB_DROP // 3  # or it would leave the line of its text
+        to_y = y + drop * self._spacing.gap // max(LINE_GAP, abs(distance))
+        corners: list[tuple[int, int]] = []
         if flight in self._unimportant_flights:
             colour = FAINT
             tip = f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'
@@ -283,16 +299,33 @@ class SpaceTime:
         elif flight.is_lost:
             to_x = x + distance - (36 if distance > 0 else -36)
             to_y = self._end_ys[flight]
+            corners = self._find_corners(flight, x, y)
             tip = f'<path d="M{to_x - 5} {to_y - 5}l10 10m0 -10l-10 10" stroke="{colour}" stroke-width="2"/>'
         else:
             to_x = x + distance
             to_y = self._end_ys[flight]
-            angle = round(math.degrees(math.atan2(to_y - y, distance)))
+            corners = self._find_corners(flight, x, y)
+            from_x, from_y = [(x, y), *corners][-1]
+            angle = round(math.degrees(math.atan2(to_y - from_y, to_x - from_x)))
             tip = f'<path d="M0 0l-11 -4.5v9Z" transform="translate({to_x} {to_y}) rotate({angle})" fill="{colour}"/>'
         thickness = {WARNING: 3, FAINT: 1}.get(colour, 1.5)
         attributes = f'stroke="{colour}" stroke-width="{thickness}"'
         attributes += ' stroke-dasharray="5 3"' if message.is_answer else ""
-        return f'<g><title>{escape_xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {attributes}/>{tip}</g>'
+        attributes += ' fill="none"' if corners else ""
+        path = "L".join(f"{point_x} {point_y}" for point_x, point_y in ((x, y), *corners, (to_x, to_y)))
+        return f'<g><title>{escape_xml(message.text)}</title><path d="M{path}" {attributes}/>{tip}</g>'
+
+    def _find_corners(self, flight: Flight, x: int, y: int) -> list[tuple[int, int]]:
+        """Return where an arrow from this point turns down, and then turns to its receiver. Others are straight."""
+        end_y = self._end_ys[flight]
+        if self._text_x is None or end_y == y:
+            return []
+        side = -1 if self._x_by_name[flight.message.receiver] < x else 1
+        track_xs = [x + side * distance for distance in _TRACKS]
+        taken_xs = {track_x for track_x, top, bottom in self._tracks if top <= end_y and y <= bottom}
+        track_x = next((candidate for candidate in track_xs if candidate not in taken_xs), track_xs[-1])
+        self._tracks.append((track_x, y, end_y))
+        return [(track_x, min(y + 6, end_y)), (track_x, end_y)]
 
 
 def _find_unimportant_flights(diagram: Diagram, timeline: Timeline) -> set[Flight]:

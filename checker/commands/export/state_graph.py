@@ -14,10 +14,10 @@ from tidegauge.checker.core.trace.last_step import holds_on_arrival, violating_s
 from tidegauge.checker.core.trace.reason import reason_for
 from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.explain.diagram import follow
-from tidegauge.checker.explain.flights import Flight
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, successors
+from tidegauge.model.language.flights import Flight
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 from tidegauge.model.language.staging.step_invariants import StepInvariant
 

@@ -6,6 +6,7 @@ reach) and liveness property (`progress`). The browser and the terminal display 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -21,9 +22,9 @@ from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language.calls.roles import MESSAGE, get_written_name
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate
+from tidegauge.model.language.flights import MessageHistory, record_messages
 from tidegauge.model.language.protocol import Action, LivenessProperty, Predicate, Protocol, State, Step
 from tidegauge.model.language.recovery import Recovery
-from tidegauge.model.language.show import sentence
 from tidegauge.model.language.staging.step_invariants import StepInvariant
 
 #: Per action: an action can have thousands of steps, which is too many reasons to read.
@@ -161,9 +162,21 @@ def view_of(trace: Trace) -> View:
         status.predicate for status in invariants if status.is_true or isinstance(status.predicate, StepInvariant)
     ]
     unreached = [status.predicate for status in witnesses if status.since is None]
-    inspector = _StateInspector(protocol, trace.states[-1], memos[-1], holding, unreached)
+    messages = record_messages(protocol, trace.steps, trace.states)
+    inspector = _StateInspector(protocol, trace.states[-1], memos[-1], holding, unreached, messages)
+    actions = _tell_choices_apart([*inspector.actions()])
     progress = tuple(_compute_liveness_status(trace, liveness) for liveness in protocol.progress)
-    return View(trace, tuple(inspector.actions()), invariants, witnesses, progress, tuple(lassos(trace)))
+    return View(trace, actions, invariants, witnesses, progress, tuple(lassos(trace)))
+
+
+def _tell_choices_apart(actions: list[ActionHere]) -> tuple[ActionHere, ...]:
+    """Add its step's name to a sentence that several choices have, as when a `describe` leaves out a parameter."""
+    counts = Counter(choice.sentence for action in actions for choice in action.choices)
+
+    def add_name(choice: Choice) -> Choice:
+        return replace(choice, sentence=f"{choice.sentence} ({choice.text})") if counts[choice.sentence] > 1 else choice
+
+    return tuple(replace(action, choices=tuple(map(add_name, action.choices))) for action in actions)
 
 
 def lassos(trace: Trace) -> Iterator[Trace]:
@@ -255,6 +268,7 @@ class _StateInspector:
     memo: Memo
     holding_invariants: list[Predicate]
     unreached_witnesses: list[Predicate]
+    messages: MessageHistory  # of the walk to this state
 
     def actions(self) -> Iterator[ActionHere]:
         for name, steps in _group_steps(self.protocol).items():
@@ -273,7 +287,7 @@ class _StateInspector:
         return Choice(
             step,
             text,
-            sentence(self.protocol, step, self.state, after),
+            self.messages.describe_step(step, self.state, after),
             breaks=tuple(
                 predicate.name
                 for predicate in self.holding_invariants

@@ -21,7 +21,7 @@ from typing import Final
 
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.trace.stuck import stall_at
-from tidegauge.model.language.calls.wording import name_action, name_step
+from tidegauge.model.language.calls.wording import name_action, name_network_fault, name_step
 from tidegauge.model.language.evaluate import awaited, changes, evaluate, successors
 from tidegauge.model.language.protocol import Course, Fairness, LivenessProperty, Protocol, State, Step
 from tidegauge.model.language.recovery import Recovery
@@ -150,4 +150,9 @@ def _format_steps(protocol: Protocol, steps: Sequence[Step]) -> str:
     by_action: dict[str, list[Step]] = {}
     for step in steps:
         by_action.setdefault(name_action(protocol.action_named[step.action]), []).append(step)
-    return listed([name_step(protocol, group[0]) if len(group) == 1 else name for name, group in by_action.items()])
+    return listed(
+        [
+            name_network_fault(protocol, group) or (name_step(protocol, group[0]) if len(group) == 1 else name)
+            for name, group in by_action.items()
+        ]
+    )

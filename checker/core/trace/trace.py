@@ -34,10 +34,10 @@ from tidegauge.model.errors import InternalError, SourceLocation, StaleTraceErro
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 from tidegauge.model.language.expr import TRUE
+from tidegauge.model.language.flights import describe_steps
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol, State, Step
 from tidegauge.model.language.recovery import Recovery
-from tidegauge.model.language.show import sentence
 
 #: Stands in for an invariant or a witness when the trace is a walk that the user took by hand and ended anywhere.
 WALK: Final = Predicate("A walk", Formula(Shape.ATOM, TRUE), None, "")
@@ -179,10 +179,7 @@ class Trace:
 
     def sentences(self) -> tuple[str, ...]:
         """A sentence for each step."""
-        return tuple(
-            sentence(self.protocol, step, before, after)
-            for step, before, after in zip(self.steps, self.states, self.states[1:], strict=False)
-        )
+        return tuple(describe_steps(self.protocol, self.steps, self.states))
 
     def places(self) -> tuple[SourceLocation | None, ...]:
         """The line of the action that each step takes."""

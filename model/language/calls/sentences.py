@@ -36,7 +36,8 @@ def describe_call_step(protocol: Protocol, step: Step, before: State, after: Sta
     elif role is StepRole.TIMEOUT:
         call = _get_call(taken)
         caller = _name_end(protocol, taken, SENDER if call.role is MessageRole.REQUEST else RECEIVER)
-        return _capitalise(f"{caller}'s call of {call.wait} in {action} times out. {_TIMEOUTS[call.role]}")
+        text = _capitalise(f"{caller}'s call of {call.wait} in {action} times out. {_TIMEOUTS[call.role]}")
+        return text + " It replaces an earlier request that timed out." * bool(messages.replaced)
     elif role is StepRole.HANDLE:
         text = f"{_name_end(protocol, taken, RECEIVER)} handles {label_message(taken)}"
         text += f" from {_name_end(protocol, taken, SENDER)}"
@@ -47,13 +48,9 @@ def describe_call_step(protocol: Protocol, step: Step, before: State, after: Sta
     if role is StepRole.END:
         text += ", and ends it at a false require"
     if sent:
-        text += f", and {_describe_sending(protocol, sent, is_replacing=_is_replacing(sent, messages.removed))}"
+        text += f", and {_describe_sending(protocol, sent, is_replacing=bool(messages.replaced))}"
     is_abandoned = sent and _get_call(sent).role is MessageRole.ABANDONED and _get_call(sent).is_awaited
     return _capitalise(f"{text}.") + " No response will come." * bool(is_abandoned)
-
-
-def _is_replacing(sent: Letter, removed: list[Letter]) -> bool:
-    return any(message.region == sent.region for message in removed)
 
 
 def _describe_sending(protocol: Protocol, message: Letter, is_replacing: bool) -> str:
@@ -98,7 +95,7 @@ def list_prompt_messages(protocol: Protocol, step: Step, before: State) -> Itera
         while part := next((candidate for candidate in candidates if enabled(candidate, state)), None):
             state = apply(protocol, part, state)
             messages = count_messages(protocol, state)
-            yield from (message for message in messages if message.kind.call and not _is_pause(message))
+            yield from (message for message in messages if message.kind.call and not message.is_pause)
             candidates = deliveries
 
 
@@ -114,6 +111,8 @@ def describe_call_message(protocol: Protocol, message: Letter) -> str:
     if call.role is MessageRole.PAUSE:
         return f"{sender}'s {call.action} at {call.wait}{locals_text}"
     noun = "" if call.role is MessageRole.RESPONSE else "request "
+    if call.role is MessageRole.ABANDONED and call.is_awaited:
+        noun = "unanswered request "
     return f"the {noun}{label_message(message)} from {sender} to {receiver}{locals_text}"
 
 
@@ -126,10 +125,6 @@ def label_message(message: Letter) -> str:
         result = _format_result(message)
         return f"response to {call.wait}{result and f' ({result})'}"
     return format_call(call.handler, _format_fields(message, call.arguments)).removesuffix("()")
-
-
-def _is_pause(message: Letter) -> bool:
-    return message.kind.call is not None and message.kind.call.role is MessageRole.PAUSE
 
 
 def _name_party(name: str) -> str:

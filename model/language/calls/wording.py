@@ -5,7 +5,7 @@ Each step has its own name, by which a scenario can refer to it. `sentences` say
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from tidegauge.model.language.calls.roles import MESSAGE, Call, MessageRole, StepRole
@@ -25,6 +25,7 @@ _NAMES: Final = {
     StepRole.ASSERT: "an assert in {action}{after}",
     None: "the loss of the {message} in {action}",
 }
+_FAULT_NOUNS: Final = {"lose": "loss", "duplicate": "duplication"}
 
 
 def format_call(action: str, arguments: Mapping[str, str]) -> str:
@@ -66,6 +67,18 @@ def name_step(protocol: Protocol, step: Step) -> str:
         disk=action._origin and number_repetition("disk", action._origin.disk),
     )
     return ", ".join((name, *_list_details(action, arguments))) + fault
+
+
+def name_network_fault(protocol: Protocol, steps: Sequence[Step]) -> str:
+    """Return such as `the loss of vote(sender=A)` for steps of one fault of a design's network, or else ""."""
+    action = protocol.action_named[steps[0].action]
+    for parameter, kind in action._messages.items():
+        for verb in kind.faults:
+            if action.name == f"{verb}_{kind.name}" and not kind.call:
+                arguments = protocol.arguments(steps[0]) if len(steps) == 1 else {}
+                fields = {name.removeprefix(f"{parameter}_"): text for name, text in arguments.items()}
+                return f"the {_FAULT_NOUNS[verb]} of {format_call(kind.name, fields).removesuffix('()')}"
+    return ""
 
 
 def name_written_step(protocol: Protocol, step: Step) -> str:

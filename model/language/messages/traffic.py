@@ -1,7 +1,8 @@
 """Works out which messages a step of a trace receives, reads, sends and removes.
 
-`show` and `explain/flights.py` use the result for a step's sentence and its arrows in a sequence diagram. A step does
-not record its sends, so they are found by comparing the states before and after it.
+`show` and `flights` use the result for a step's sentence and its arrows in a sequence diagram. A step does not record
+its sends, so they are found by comparing the states before and after it. Outside a call, a send that leaves its kind's
+messages exactly as they were is therefore not seen.
 
 A state is a tuple of integer cells. Each `Kind` of message has a table there, with a slot for each value of its key
 fields. If `vote` has the key `sender` and a further field `term`, then each sender has a slot of two cells: the number
@@ -19,11 +20,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from tidegauge.model.errors import ModelFault
+from tidegauge.model.language.calls.roles import MessageRole
 from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.evaluate import apply, enabled
 from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language.protocol import Protocol, State, Step
-from tidegauge.model.language.values.arguments import list_named_participants, node_names
+from tidegauge.model.language.values.arguments import name_declared_actor, name_first_node, node_names
 from tidegauge.model.language.values.trees import shown_message
 
 
@@ -40,6 +42,11 @@ class Letter:
     cells: range = field(compare=False)
     codes: tuple[int, ...]
     key: tuple[int, ...] = field(default=(), compare=False)
+    older_copies: int = field(default=0, compare=False)  # the equal messages before it in its queue
+
+    @property
+    def is_pause(self) -> bool:
+        return self.kind.call is not None and self.kind.call.role is MessageRole.PAUSE
 
     @property
     def region(self) -> range:
@@ -66,6 +73,17 @@ class Traffic:
     removed: list[Letter]
     fault: str
 
+    @property
+    def dropped(self) -> list[Letter]:
+        """The messages that leave the network although the step has not used them."""
+        return [*(Counter(self.removed) - Counter([*self.received, *self.read])).elements()]
+
+    @property
+    def replaced(self) -> list[Letter]:
+        """The dropped messages to whose queue the step sends. A send to a full queue pushes the oldest message out."""
+        queues = [message.region for message in self.sent if message.kind.per_pair]
+        return [message for message in self.dropped if message.region in queues]
+
     def without_calls(self) -> Traffic:
         groups = self.received, self.read, self.sent, self.removed
         received, read, sent, removed = ([message for message in group if not message.kind.call] for group in groups)
@@ -80,8 +98,10 @@ def _read_slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]
         for name, kind in domain._kinds.items():
             _, table_offset = domain.places[name]
             start = network_start + table_offset
+            counts = Counter[tuple[int, ...]]()
             for slot in kind.slots(iter(state[start:]), start):
-                yield Letter(variable, kind, slot.cells, slot.codes, slot.key), slot.copies
+                yield Letter(variable, kind, slot.cells, slot.codes, slot.key, counts[slot.codes]), slot.copies
+                counts[slot.codes] += slot.copies
 
 
 def count_messages(protocol: Protocol, state: State) -> dict[Letter, int]:
@@ -107,9 +127,11 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
     counts_after = count_messages(protocol, after)
     received = list(dict.fromkeys(parameters(protocol, step, before).values()))
     sent = [message for message, copies in counts_after.items() for _ in range(copies - counts_before.get(message, 0))]
-    removed = [
-        message for message, copies in counts_before.items() for _ in range(copies - counts_after.get(message, 0))
-    ]
+    removed = [*(Counter(counts_before) - Counter(counts_after)).elements()]
+    # Of equal messages in a queue, the one that the step has received goes first, and otherwise the oldest.
+    for message in received:
+        if message in removed:
+            removed[removed.index(message)] = message
     state = before
     read: list[Letter] = []
     emptied_cells: set[int] = set()
@@ -121,14 +143,22 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
         if _has_same_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
             state = state_without
             emptied_cells.update(message.region)
-        else:
+        elif not message.kind.call:  # only the step that takes a call's message can use it
             read.insert(0, message)
-    # A call that replaces an equal message changes no count, but shows in the state that lacks the old message.
-    if any(message.kind.is_derived and message.kind.is_lossy for message in others) and enabled(step, state):
+    # A message that replaces an equal one changes no count, but shows in the state that lacks the old message. A
+    # design's own action may send only if that message is absent, so its queue must have changed too.
+    replaceable = [
+        message
+        for message in others
+        if message.kind.per_pair
+        and message.kind.is_lossy
+        and (message.kind.call or any(before[cell] != after[cell] for cell in message.region))
+    ]
+    if replaceable and enabled(step, state):
         new_messages = count_messages(protocol, apply(protocol, step, state)).keys() - count_messages(protocol, state)
-        resent = [message for message in others if message.kind.is_derived and message in new_messages - {*sent}]
-        sent += dict.fromkeys(resent)
-        removed += dict.fromkeys(resent)
+        resent = dict.fromkeys(message for message in replaceable if message in new_messages - {*sent})
+        sent += resent
+        removed += resent
     faults = (
         verb for message in received for verb in message.kind.faults if step.action == f"{verb}_{message.kind.name}"
     )
@@ -146,13 +176,21 @@ def _has_same_effect(protocol: Protocol, step: Step, before: State, after: State
     )
 
 
-def actors(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, ...]:
-    """Name who takes a step: the receivers of its messages and the nodes in its arguments, or else the senders."""
-    names = [name_endpoint(protocol, message, RECEIVER) for message in parameters(protocol, step, before).values()]
-    names += list_named_participants(protocol, step)
-    if not any(names) and networks(protocol.variables):
-        names = [name_endpoint(protocol, message, SENDER) for message in traffic(protocol, step, before, after).sent]
-    return tuple(dict.fromkeys(filter(None, names)))
+def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
+    """Name who takes a step by its `by=`, or else by the ends of its messages. Return "" if neither says.
+
+    A parameter says nothing by itself, since `grant(client)` may well be a step of the server. Only Kafka's model,
+    which lists its own messages in flight, has the convention that an action names its broker first.
+    """
+    if messages.fault:
+        return ""
+    if actor := name_declared_actor(protocol, step):
+        return actor
+    for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER), (messages.read, RECEIVER)):
+        names = {name_endpoint(protocol, message, role) for message in group} - {""}
+        if len(names) == 1:
+            return names.pop()
+    return name_first_node(protocol, step) if protocol._in_flight else ""
 
 
 def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:

@@ -5,8 +5,9 @@ voters={A, B})`, which is stored as one code for the replica and one for the set
 
 1. The action itself needs `voters` as a set of the modelling language, which `_decode_subset` makes.
 2. Reports need plain values, and get `{"leader": "B", "voters": ["A", "B"]}` from `arguments_of`.
-3. Diagrams need to know who takes part, and get B and A from `list_named_participants`. A participant, or node, is a
-   member of a scalarset (a type of interchangeable names, such as replicas), or a number that sends or gets messages.
+3. Diagrams need to know who acts, and get B from `name_declared_actor` if the action has `by=Broker`. A participant, or
+   node, is a member of a scalarset (a type of interchangeable names, such as replicas), or a number that sends or gets
+   messages.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.domains import Option, Range, Scalar, Scalarset, Set
+from tidegauge.model.language.domains import Map, Option, Range, Scalar, Scalarset, Set
 from tidegauge.model.language.messages.messages import RECEIVER, SENDER, networks
 from tidegauge.model.language.protocol import Action, Protocol, Step
 from tidegauge.model.language.scalars import as_truth, lift, member
@@ -93,23 +94,27 @@ def without_keys(action: Action, given: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in given.items() if name not in key_arguments}
 
 
-def list_named_participants(protocol: Protocol, step: Step) -> list[str]:
-    """List the participants that a step's arguments name, apart from those in its messages."""
+def name_declared_actor(protocol: Protocol, step: Step) -> str:
+    """Name the actor that `by=` declares, or else return "". The first argument says which of several it is."""
     action = protocol.action_named[step.action]
-    participants = []
-    arguments = {
-        parameter.name: (parameter, code) for parameter, code in zip(action.parameters, step.arguments, strict=True)
-    }
-    for parameter, code in without_keys(action, arguments).values():
-        domain = parameter.domain
-        codes = [code]
-        if isinstance(domain, Subsets):
-            codes = domain.members_of(code)
-            domain = domain.element
-        # Skip arguments that name nobody, such as an offset.
-        if (nodes := node_domain(protocol, domain)) is not None:
-            participants += [name for node_code, name in node_names(protocol, nodes).items() if node_code in codes]
-    return list(dict.fromkeys(participants))
+    if action._by is None:
+        return ""
+    variables = protocol.variables.values()
+    owners = [domain.key for domain in variables if isinstance(domain, Map) and domain.value is action._by]
+    if not owners:
+        return action._by._class_name or ""
+    for parameter in action.parameters[:1]:
+        if parameter.domain in owners and without_keys(action, {parameter.name: parameter}):
+            return node_names(protocol, parameter.domain)[step.arguments[0]]
+    return ""
+
+
+def name_first_node(protocol: Protocol, step: Step) -> str:
+    """Name the first participant among a step's arguments, or else return ""."""
+    for parameter, code in zip(protocol.action_named[step.action].parameters, step.arguments, strict=True):
+        if (nodes := node_domain(protocol, parameter.domain)) is not None:
+            return node_names(protocol, nodes).get(code, "")
+    return ""
 
 
 def numbered_nodes(protocol: Protocol) -> list[Scalar]:

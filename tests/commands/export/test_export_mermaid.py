@@ -75,15 +75,14 @@ def participants(trace: Trace) -> list[str]:
 # What it says
 
 
-def test_an_action_that_draws_nothing_is_a_note_over_whom_it_names() -> None:
-    assert body(one_step()) == ["Note over B: 1. act(replica=B)"]
-    assert participants(one_step()) == ["A", "B"]
+def test_an_action_that_draws_nothing_is_not_placed_by_its_parameter() -> None:
+    assert body(one_step()) == ["Note over state: 1. act(replica=B)"]
 
 
 def test_with_several_sets_individuals_have_the_sets_name() -> None:
-    trace = one_step(sets=2, name="act_for")
+    trace = one_step(Note(("Replica B", "Client A"), "acts"), sets=2, name="act_for")
     assert participants(trace) == ["p_0 as Client A", "p_1 as Client B", "p_2 as Replica A", "p_3 as Replica B"]
-    assert body(trace) == ["Note over p_0,p_3: 1. act_for(replica=B, client=A)"]
+    assert body(trace) == ["Note over p_0,p_3: 1. acts"]
 
 
 def test_messages_answers_and_notes() -> None:

@@ -119,7 +119,7 @@ def test_messages_meet_the_lanes_of_declared_actors():
     steps = ("consume__await0_start(who=B", "consume__await1_handle", "lose_consume", "poke__lost_request(who=B")
     trace = run(load_lossy((*CONSUMERS, *POKES)), *steps)
     timeline = draw(trace)
-    assert timeline._space_time.participants == ("A", "B", "C", "Consumer B")
+    assert timeline._space_time.participants == ("A", "Consumer B")
     assert list_arrows(trace, 2) == [("Consumer B", "A", "received")]
     assert list_arrows(trace, 3) == [("A", "Consumer B", "lost")]
     assert list_arrows(trace, 4) == [("Consumer B", "A", "lost")]

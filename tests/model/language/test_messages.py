@@ -307,13 +307,14 @@ def test_the_diagram_follows_each_message(trace):
     assert sorted(flights, key=repr) == [
         ("AA ask(term=1)", 1, 8, "received", False),
         ("AA ask(term=2)", 2, None, "in flight", False),
-        ("AA vote(choice=A)", 8, 9, "received", False),  # a quorum is enough, so C's vote has no arrow
         ("AB ask(term=1)", 1, 5, "received", True),
         ("AB ask(term=1)", 1, None, "in flight", False),
         ("AB ask(term=2)", 2, 3, "received", False),
         ("AC ask(term=1)", 1, 7, "received", False),
         ("AC ask(term=2)", 2, 6, "lost", False),
-        ("BA vote(choice=A)", 3, 9, "received", False),
+        # A quorum is enough, so C's vote has no arrow. Neither a vote nor `win` says who counts it.
+        ("Anet vote(choice=A)", 8, 9, "received", False),
+        ("Bnet vote(choice=A)", 3, 9, "received", False),
     ]
     assert "A->>B: 3. ask(term=2)" in mermaid(trace, "")
 

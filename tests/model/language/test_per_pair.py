@@ -243,7 +243,7 @@ def test_sentences_name_messages_and_no_slots(trace):
 
 def test_the_diagram_follows_each_message(trace):
     flights = [(each.sent, each.ended, each.fate, each.is_late) for each in follow(trace)[0]]
-    assert sorted(flights) == [(1, 3, "lost", False), (2, 5, "received", True), (3, 4, "received", False)]
+    assert sorted(flights) == [(1, 3, "replaced", False), (2, 5, "received", True), (3, 4, "received", False)]
 
 
 def test_equal_messages_have_an_arrow_each():

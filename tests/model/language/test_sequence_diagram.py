@@ -121,11 +121,11 @@ def test_an_action_draws_what_it_declares() -> None:
     )
 
 
-def test_by_default_a_step_is_a_note_over_whom_it_names() -> None:
+def test_by_default_a_step_is_on_no_line_although_it_names_a_client() -> None:
     made = counting(3)
     state = next(after for _, after in successors(made, made.initial[0]))
     step, after = next((step, after) for step, after in successors(made, state) if step.action == "note")
-    assert drawn_step(made, step, state, after) == (Note(("A",), step_text(made, step)),)
+    assert drawn_step(made, step, state, after) == (Note((), step_text(made, step)),)
 
 
 def test_drawing_does_not_change_what_a_protocol_is() -> None:

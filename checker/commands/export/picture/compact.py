@@ -46,12 +46,14 @@ _LINES_SPAN: Final = 720
 _MIN_GAP: Final = 144
 _MAX_GAP: Final = 290
 _MIN_SIDE_MARGIN: Final = 224  # room for the text beside the outer lines
+_TEXT_MARGIN: Final = 450  # room for the column of text that a design with its own messages gets
 _DIFF_COLOURS: Final = {"- ": BAD, "+ ": GOOD, "  ": INK}
 
 
 def compact(timeline: Timeline, diagram: Diagram) -> str:
     """Return the picture with the largest font at which it fits a slide, or with size 13 if it fits at none."""
-    pages = [_Picture(timeline, diagram, size).draw_page() for size in (14, 13, 12, 11)]
+    sizes = (14, 13) if diagram.networks else (14, 13, 12, 11)  # such a picture is narrow, and may be long instead
+    pages = [_Picture(timeline, diagram, size).draw_page() for size in sizes]
     page = next((candidate for candidate in pages if candidate.height <= SLIDE_HEIGHT), pages[1])
     sentences = " ".join(frame.sentence for frame in timeline.frames)
     return document((page.width + 2 * MARGIN, page.height), timeline.heading, sentences, [page.render_at(MARGIN, 0)])
@@ -87,6 +89,8 @@ class _Picture:
         # Put a sentence such as "Initially: …", on who leads at first, at the top of the first participant's line.
         if timeline._opening:
             note = Note(diagram.participants[:1], timeline._opening)
+            if diagram.networks:  # the first participant may have nothing to do with it
+                note = replace(note, over=())
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
         self._cell_width = blocks.measure_cell_width(timeline)
         count = len(diagram.participants)
@@ -95,6 +99,10 @@ class _Picture:
         gap = max(even_gap, longest_log_width + 24, _MIN_GAP)
         left_margin = max(_MIN_SIDE_MARGIN, gap // 2 + 30)
         right_margin = max(SLIDE_WIDTH - 2 * MARGIN - left_margin - gap * (count - 1), left_margin)
+        if diagram.networks:
+            gap = max(longest_log_width + 24, _MIN_GAP)
+            left_margin = gap // 2 + 30
+            right_margin = max(_TEXT_MARGIN, left_margin)
         self._spacing = Spacing(gap, left_margin, right_margin, size, padding=size - 10, is_compact=True)
         self._font_size = size
         self._small_font_size = max(11, size - 2)
@@ -141,7 +149,10 @@ class _Picture:
     def _list_legend_entries(self, steps: list[int]) -> Iterator[str]:
         """Explain the symbols that the picture uses, given the steps whose states it shows."""
         timeline = self._timeline
-        shown_timeline = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
+        frames = (timeline.frames[step] for step in steps)
+        shown_timeline = replace(
+            timeline, frames=tuple(replace(frame, lanes=self._select_lanes(frame)) for frame in frames)
+        )
         yield from (
             f"{sign}: {meaning}" for sign, meaning in (*shown_timeline.marks, *shown_timeline.signs) if sign != meaning
         )
@@ -154,8 +165,7 @@ class _Picture:
         state = _Column(self._width)
         shared_card = _Column(self._width - 12, 3)
         columns = {name.casefold(): column for column, name in enumerate(self._diagram.participants)}
-        # The network gets no card, since its messages are drawn as arrows.
-        for drawn in (drawn for drawn in frame.lanes if drawn.lane.name not in self._diagram.networks):
+        for drawn in self._select_lanes(frame):
             if (column := columns.get(drawn.lane.name.casefold())) is None:
                 self._fill_card(shared_card, drawn, is_named=True)
             elif (card := self._fill_card(_Column(self._spacing.gap - 6, 4), drawn)).elements:
@@ -170,6 +180,19 @@ class _Picture:
             state.elements.append(shared_card.render_at(6, state.height, RULE))
             state.height += shared_card.height + 7
         return state
+
+    def _select_lanes(self, frame: Frame) -> tuple[DrawnLane, ...]:
+        """Leave out a design's network, whose messages are arrows, and its lanes that have no line and never change."""
+        if not self._diagram.networks:
+            return frame.lanes
+        names = {name.casefold() for name in self._diagram.participants}
+        frames = [[drawn.lane for drawn in other.lanes] for other in self._timeline.frames]
+        return tuple(
+            drawn
+            for drawn in frame.lanes
+            if drawn.lane.name not in self._diagram.networks
+            and (drawn.lane.name.casefold() in names or any(drawn.lane not in lanes for lanes in frames))
+        )
 
     def _write_explanation(self, card: _Column) -> None:
         """Say what went wrong, under a heading such as "◆ Cause: step 5 truncates m0, which B should keep".

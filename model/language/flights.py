@@ -1,0 +1,199 @@
+"""Lists the messages that a run passes through its `Messages` variables, which include its calls.
+
+Sentences, pictures, graphs and the explorer all read this list. No verdict depends on it.
+
+Suppose that step 2 puts a vote from A to B into such a variable, and that B handles it in step 5. The vote's content is
+a `Letter`. Its journey is a `Flight`, sent at 2 and ended at 5.
+
+A step can use a message in two ways, which both count as its arrival. It has `received` a message that is one of its
+arguments, and `read` any other message that it depends on, as when it counts votes. Neither need remove the message.
+
+A timeout sends and delivers nothing. The state keeps a request that has timed out under another kind, but the request
+keeps its flight. A response that has timed out is lost.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from tidegauge.model.language.calls.roles import MessageRole, StepRole
+from tidegauge.model.language.messages.messages import RECEIVER, networks
+from tidegauge.model.language.messages.traffic import (
+    Letter,
+    Traffic,
+    count_messages,
+    name_actor,
+    name_endpoint,
+    parameters,
+    traffic,
+)
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.sequence_diagram import Message
+from tidegauge.model.language.show import draw_message, sentence
+
+
+@dataclass(eq=False, slots=True)
+class Flight:
+    """One copy of a message, with the numbers of the steps that send and end it. Step 0 is the initial state."""
+
+    message: Message
+    sent: int
+    ended: int | None = None
+    is_lost: bool = False  # it has ended without arriving
+    is_late: bool = False  # `diagram.py` sets this if another message between the same participants overtakes it
+    is_replaced: bool = False  # it is lost because a newer message has taken its place
+    abandoned: int | None = None  # the step since which its caller does not wait for it
+    duplicated: int | None = None  # the step in which the network has made this copy
+    left_over: int | None = None  # the step that has received the message before, and left it in the network
+
+    @property
+    def fate(self) -> str:
+        if self.ended is None:
+            return "in flight"
+        if self.is_replaced:
+            return "replaced"
+        return "lost" if self.is_lost else "received"
+
+    @property
+    def label(self) -> str:
+        """Its text, for a place that shows its sending but not its timeout or its duplication."""
+        if self.abandoned or self.duplicated:
+            return f"{self.message.text}, {self.describe_origin()}"
+        return self.message.text
+
+    def is_in_flight(self, number: int) -> bool:
+        """Whether this copy is on its way after a step."""
+        start = self.left_over or self.duplicated or self.sent
+        return start <= number and (self.ended is None or number < self.ended)
+
+    def describe_origin(self, number: int | None = None) -> str:
+        """Say what tells the message from an equal one, after a step or else at the end of the run."""
+        text = f"sent in step {self.sent}" if self.sent else "sent before the start"
+        if self.duplicated:
+            text += f", duplicated in step {self.duplicated}"
+        if self.abandoned is not None and (number is None or self.abandoned <= number):
+            caller = self.message.receiver if self.message.is_answer else self.message.sender
+            text += f"; {caller} {'does not wait' if self.abandoned == self.sent else 'no longer waits'} for it"
+        return text
+
+
+class MessageHistory:
+    """The `flights` of a run so far. A paused action is no message, and is listed under `pauses`.
+
+    If a message names no sender, the step's actor stands in, or else the name of the variable. The same goes for the
+    receiver, once the message has arrived.
+    """
+
+    def __init__(self, protocol: Protocol, start: State) -> None:
+        self.flights: list[Flight] = []
+        self.pauses: list[Flight] = []
+        self._protocol = protocol
+        self._number = 0  # of the last step
+        self._in_network: dict[Letter, list[Flight]] = defaultdict(list)  # one for each copy, the oldest first
+        for letter, copies in count_messages(protocol, start).items():
+            for _ in range(copies):
+                self._send(letter)
+
+    def describe_step(self, step: Step, before: State, after: State) -> str:
+        """Return the sentence of a further step. It says which message the step takes, if that could be mistaken."""
+        text = sentence(self._protocol, step, before, after)
+        for letter in parameters(self._protocol, step, before).values():
+            flight = self._in_network[letter][letter.older_copies]
+            others = self.pauses if letter.is_pause else self.flights
+            has_twin = any(other.message == flight.message and other.sent != flight.sent for other in others)
+            if letter.is_pause:
+                text += f" It has waited since step {flight.sent}." * has_twin
+            elif has_twin or flight.abandoned not in (None, flight.sent):
+                origin = flight.describe_origin()
+                text += f" The {letter.kind.noun} was {origin}." if text.endswith(".") else f" ({origin})"
+        return text
+
+    def record_step(self, step: Step, before: State, after: State) -> None:
+        self._number += 1
+        if not networks(self._protocol.variables):
+            return
+        messages = traffic(self._protocol, step, before, after)
+        actor = name_actor(self._protocol, step, messages)
+        if messages.fault == "duplicate":
+            (letter,) = messages.received
+            original = self._in_network[letter][0]
+            self._add(letter, Flight(original.message, original.sent, duplicated=self._number))
+            return
+        if self._protocol.action_named[step.action]._role is StepRole.TIMEOUT:
+            self._time_out(messages)
+            return
+        if not messages.fault:
+            self._deliver(messages, actor)
+        for letter in messages.removed:
+            self._remove(letter, messages)
+        for letter in messages.sent:
+            self._send(letter, actor)
+
+    def _time_out(self, messages: Traffic) -> None:
+        (awaited,) = messages.received
+        flight = self._in_network[awaited].pop(awaited.older_copies)
+        flight.abandoned = self._number
+        if flight.message.is_answer:
+            flight.ended = self._number
+            flight.is_lost = True
+        for letter in messages.replaced:
+            self._remove(letter, messages)
+        for letter in messages.sent:
+            if letter.is_pause:
+                self._send(letter)
+            else:
+                self._in_network[letter].append(flight)
+
+    def _deliver(self, messages: Traffic, actor: str) -> None:
+        for letter in (*messages.received, *messages.read):
+            receiver = name_endpoint(self._protocol, letter, RECEIVER)
+            # If a step of C's only tests a message to B, the message has not arrived. That doubt does not arise if it
+            # is addressed to nobody, or if its kind has one fixed receiver, such as the controller.
+            if letter in messages.received or receiver in ("", actor) or RECEIVER in letter.kind.ends:
+                self._receive(letter, receiver or actor or letter.variable)
+
+    def _receive(self, letter: Letter, receiver: str) -> None:
+        """End the message's flight. If an earlier step has done that, this arrival gets a flight of its own."""
+        copies = self._in_network[letter]
+        flight = copies[letter.older_copies]
+        if flight.ended is not None:
+            flight = copies[letter.older_copies] = replace(flight, left_over=flight.ended)
+            self.flights.append(flight)
+        flight.message = replace(flight.message, receiver=receiver)
+        flight.ended = self._number
+
+    def _remove(self, letter: Letter, messages: Traffic) -> None:
+        """Take a message out of the network. It is lost unless it has arrived."""
+        flight = self._in_network[letter].pop(letter.older_copies)
+        if flight.ended is None:
+            flight.ended = self._number
+            flight.is_lost = True
+            flight.is_replaced = letter in messages.replaced
+
+    def _send(self, letter: Letter, actor: str = "") -> None:
+        message = draw_message(self._protocol, letter)
+        flight = Flight(replace(message, sender=message.sender or actor or letter.variable), self._number)
+        if letter.kind.call and letter.kind.call.role is MessageRole.ABANDONED:
+            flight.abandoned = self._number
+        self._add(letter, flight)
+
+    def _add(self, letter: Letter, flight: Flight) -> None:
+        self._in_network[letter].append(flight)
+        (self.pauses if letter.is_pause else self.flights).append(flight)
+
+
+def record_messages(protocol: Protocol, steps: Sequence[Step], states: Sequence[State]) -> MessageHistory:
+    history = MessageHistory(protocol, states[0])
+    for transition in zip(steps, states, states[1:], strict=False):
+        history.record_step(*transition)
+    return history
+
+
+def describe_steps(protocol: Protocol, steps: Sequence[Step], states: Sequence[State]) -> Iterator[str]:
+    """Yield a sentence for each step of a run."""
+    history = MessageHistory(protocol, states[0])
+    for transition in zip(steps, states, states[1:], strict=False):
+        yield history.describe_step(*transition)
+        history.record_step(*transition)
