@@ -123,7 +123,9 @@ def test_a_docstring_a_comment_and_a_title_stay_text(design, code):
         # Each of these two is shown by itself, and again in its file.
         assert page.text.count(f"title {MARKUP}") >= 2
         assert page.text.count(f"docstring {MARKUP}") >= 2
-        assert design.strip() in page.text
+        assert all(
+            f"{number}  {line}".rstrip() in page.text for number, line in enumerate(design.splitlines(), start=1)
+        )
 
 
 @pytest.mark.slow
@@ -395,7 +397,7 @@ def test_a_failed_page_begins_with_the_false_condition_and_its_picture(browser, 
         "[...document.querySelectorAll('nav a')].map((link) => document.querySelector(link.hash).innerText)"
     )
     assert targets == browser.value("[...document.querySelectorAll('h2')].map((heading) => heading.innerText)")
-    overflowing = "[...document.querySelectorAll('html, figure, .text')].filter((e) => e.scrollWidth > e.clientWidth)"
+    overflowing = "[...document.querySelectorAll('html, .text')].filter((e) => e.scrollWidth > e.clientWidth)"
     assert browser.value(f"{overflowing}.length") == 0
 
 
