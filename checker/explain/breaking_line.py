@@ -1,8 +1,10 @@
 """Finds the line of plain Python that makes a user's invariant false, for the reports of `check` and `explain`.
 
-The cause names the edits that a violation needs, but an unedited line may well break a new invariant. So the trace's
-last step is staged again, and the invariant is evaluated on the half-finished state after each operation of that step.
-A step may break an invariant and restore it, so the line that counts is the one after which it stays false.
+The trace's last step is staged again, and the invariant is evaluated on the half-finished state after each operation of
+that step. A step may break an invariant and restore it, so the line that counts is the one after which it stays false.
+
+In an edited machine, that may be a line of the original, such as an election while a lease is held. If the violation
+needs an edit, the cause quotes that edit, and the original's line is not named.
 """
 
 from __future__ import annotations
@@ -13,6 +15,8 @@ from types import FrameType
 from tidegauge.checker.core.trace.execution import stage_again
 from tidegauge.checker.core.trace.last_step import holds_on_arrival
 from tidegauge.checker.core.trace.trace import Trace
+from tidegauge.checker.explain.blamed_edits import find_blamed_edits
+from tidegauge.checker.kafka.copies import find_edits
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.plain.files import RUNTIME
@@ -28,7 +32,10 @@ def describe_breaking_line(trace: Trace) -> str:
     watcher = _InvariantWatcher(trace)
     stage_again(trace.protocol, trace.steps[-1], watcher.observe)
     line = watcher.breaking_line
-    return f"{line.portable} in step {len(trace.steps)}: `{line.source()}`" if line else ""
+    edits = find_edits(trace._spec) if trace._spec else None
+    if line is None or (edits and not edits.is_edited(line) and find_blamed_edits(trace)):
+        return ""
+    return f"{line.portable} in step {len(trace.steps)}: `{line.source()}`"
 
 
 class _InvariantWatcher:

@@ -24,18 +24,18 @@ import ast
 import inspect
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
 from itertools import product
 from types import FrameType
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language.calls.roles import CALLS, MESSAGE
-from tidegauge.model.language.domains import Domain, Map, Record
+from tidegauge.model.language.domains import Domain, Key, Map, Record
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
 from tidegauge.model.language.messages.message_values import KindValue
 from tidegauge.model.language.plain.files import RUNTIME
@@ -43,6 +43,7 @@ from tidegauge.model.language.plain.operators import truth
 from tidegauge.model.language.plain.values import Either
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, as_truth
+from tidegauge.model.language.shapes import leaves_of
 from tidegauge.model.language.staging.draft import drafts, require
 from tidegauge.model.language.staging.source_location import is_language, watched_by
 from tidegauge.model.language.staging.updates import step_of
@@ -109,6 +110,21 @@ def _find_comprehension_variables(text: str) -> set[tuple[int, str]]:
     return variables
 
 
+class _Reading(NamedTuple):
+    name: str
+    value: str
+    #: If the name begins with a local that stands for an entry of a map, its key: `B` for `own = state.replicas[B]`.
+    key: str = ""
+
+
+def _name_owners(readings: Sequence[_Reading], arguments: Collection[str]) -> list[tuple[str, str]]:
+    """Return a line's names and values. Write `own.lease of B` unless the step's arguments show whose value it is."""
+    keyed_names = {(name, key) for name, _, key in readings if key}
+    has_one_owner = len(keyed_names) == len(dict(keyed_names))
+    is_clear = has_one_owner and all(key in arguments for _, key in keyed_names)
+    return [(name if is_clear or not key else f"{name} of {key}", value) for name, value, key in readings]
+
+
 class Execution:
     """What one step does in one state, up to its first false `require`.
 
@@ -118,12 +134,13 @@ class Execution:
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State) -> None:
-        self.lines: dict[SourceLocation, list[tuple[str, str]]] = {}
         self.false_argument: tuple[SourceLocation, int | None, int] | None = None
+        self._readings: dict[SourceLocation, list[_Reading]] = {}
+        self._cells = protocol.cells
         self._state = state
         self._memo = Memo()
-        #: The name of each value that was read, by its `id`. The value is stored too, so that the `id` is not reused.
-        self._names: dict[int, tuple[str, object]] = {}
+        #: The name and key of each value that was read, by its `id`. The value is stored so that no `id` is reused.
+        self._names: dict[int, tuple[str, str, object]] = {}
         #: The network has a slot for each message that may be in flight. `net.vote.any(lambda m: …)` stages its lambda
         #: on every slot, but an empty slot must not count. This has a flag for each such lambda that is running.
         self._slots_occupied: list[bool] = []
@@ -133,8 +150,10 @@ class Execution:
         if all(evaluate(condition.expr, state) for condition in added_conditions):
             stage_again(protocol, step, self._observe)
         if protocol.action_named[step.action]._is_derived:
-            for readings in self.lines.values():
-                readings[:] = [reading for reading in readings if not re.search(_GENERATED_NAME, reading[0])]
+            for readings in self._readings.values():
+                readings[:] = [reading for reading in readings if not re.search(_GENERATED_NAME, reading.name)]
+        arguments = protocol.arguments(step).values()
+        self.lines = {line: _name_owners(readings, arguments) for line, readings in self._readings.items()}
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
         """Follow the calls that the user's code makes to the language. Python's profiler calls this."""
@@ -171,10 +190,10 @@ class Execution:
 
     def _note_line(self, line: SourceLocation, caller: FrameType, arguments: dict[str, Any]) -> None:
         """Note that a line runs, with the locals and constants that it reads. Stop at a false `require`."""
-        readings = self.lines.setdefault(line, [])
+        readings = self._readings.setdefault(line, [])
         for name, value in caller.f_locals.items():
             if name.isidentifier():  # the loader adds locals such as `<item>`
-                self._names[id(value)] = name, value
+                self._names[id(value)] = name, "", value
         # A line calls several helpers. Those that are methods come last, when `x = x + 1` may have changed x already.
         # So locals are read then only if nothing else has been noted for the line.
         may_have_assigned = "self" in arguments
@@ -183,7 +202,7 @@ class Execution:
                 value = _look_up_name(name, line, caller)
                 is_parameter = isinstance(value, Scalarlike) and value.expr.is_constant  # the step's name has those
                 if not (is_parameter or isinstance(value, RecordValue)):
-                    readings.append((name, self._format_value(value)))
+                    readings.append(_Reading(name, self._format_value(value)))
         if arguments.get("function") is require:
             truths = [*map(self._is_true, arguments["args"])]
             if not all(truths):
@@ -212,13 +231,25 @@ class Execution:
                 return
         if id(owner) not in self._names:  # such as a module, or the result of an operator
             return
-        owner_name, _ = self._names[id(owner)]
+        owner_name, owner_key, _ = self._names[id(owner)]
+        if owner_name.isidentifier() and isinstance(owner, RecordValue):
+            owner_key = self._find_key(owner)
         name = template.replace("@", owner_name)
-        self._names[id(result)] = name, result
-        readings = self.lines[line]
+        self._names[id(result)] = name, owner_key, result
+        readings = self._readings[line]
         if not callable(result):  # for a method, as in `own.isr.add(…)`, the set itself is worth showing
-            readings[:] = [reading for reading in readings if reading[0] != owner_name]
-        readings.append((name, self._format_value(result)))
+            readings[:] = [reading for reading in readings if reading.name != owner_name]
+        readings.append(_Reading(name, self._format_value(result), owner_key))
+
+    def _find_key(self, record: RecordValue) -> str:
+        """Return whose record this is, such as `B`, or "" unless its variable has an entry for each name."""
+        for cell, is_addressed in record._source._addresses(record._base).items():
+            if evaluate(is_addressed, self._state, self._memo):
+                path = self._cells[cell].path
+                is_in_entry = len(path.parts) >= 2 + len(leaves_of(record._domain)[0].path.parts)
+                if is_in_entry and isinstance(path.parts[1], Key) and path.names[1].isidentifier():
+                    return path.names[1]
+        return ""
 
     def _format_value(self, value: Any) -> str:
         """Return a value in this state as text. It is empty for a record, a map of records, a function and the like."""

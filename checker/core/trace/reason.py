@@ -136,12 +136,12 @@ def explain_guard_as_written(protocol: Protocol, step: Step, state: State) -> Re
     if argument is None:
         return reason
     source = join_source_lines(ast.get_source_segment(text, argument) or "")
-    # Other conditions may share its lines. Keep the values whose names, up to any bracket, are in this one.
+    # Other conditions may share its lines. Keep the values whose names, up to any bracket or space, are in this one.
     values = [
         (name, value)
         for line in range(argument.lineno, (argument.end_lineno or 0) + 1)
         for name, value in execution.lines.get(replace(place, line=line), ())
-        if value and re.search(r"(?<![\w.])" + re.escape(re.split(r"[\[…,]", name)[0]), source)
+        if value and re.search(r"(?<![\w.])" + re.escape(re.split(r"[\[…, ]", name)[0]), source)
     ]
     return replace(
         reason, where=place.portable, condition=source, comparison=quote_false_condition(source, reason, values)

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import ast
 import builtins
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cache, cached_property
@@ -59,6 +60,11 @@ class _Statement(NamedTuple):
     @property
     def is_branch(self) -> bool:
         return self.text.startswith(("else", "If"))
+
+    @property
+    def has_await(self) -> bool:
+        """This reads the source, since the loader has removed every await from the syntax tree."""
+        return bool(re.search(r"\bawait\b", self.format_source(0)))
 
     def covers(self, location: SourceLocation) -> bool:
         return location.line in self.lines and location.file == self.file
@@ -155,8 +161,13 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
     A line is seen only through its calls to the modelling language, so `count = 0` and `else:` never are. Going
     upwards, such a line has run if the next line that ran is in its body, or follows it in the same block. The latter
     proves nothing of an `else` or `elif`, and is not needed for an `if`, which is always seen when it runs.
+
+    A step that goes on from an await is first seen at or after that await, and has run nothing above that line.
     """
+    start = next((index for index in range(1, len(body)) if any(map(body[index].covers, lines))), 0)
     skipped = set()
+    if any(statement.has_await for statement in body[: start + 1]):
+        skipped.update(body[1:start])
     next_run_column = 0
     for statement in reversed(body):
         encloses_next = statement.column < next_run_column
@@ -188,7 +199,7 @@ def _describe_new_values(
     """Describe the values that are read at these locations. `listed` has the last value that was shown for each name.
 
     A name is shown again only if its value has changed since then. The locations are removed from `lines`, so that no
-    line is described twice. A loop may read several values under one name: `own.lease is 2, then 0`.
+    line is described twice. A loop may read several values under one name: `count is 2, then 3`.
     """
     new_values: dict[str, list[str]] = {}
     for name, value in dict.fromkeys(reading for line in locations for reading in lines.pop(line, ())):
