@@ -82,7 +82,7 @@ class _Edit:
     """How a step of a user's edited copy of a shipped model compares with the original's step."""
 
     actor: str  # who takes the step; empty for a fault such as a crash
-    original_after: State | None  # the state that the original would reach; None if it could not take this step
+    original_after: State | None  # the state after the step, or None if the original's step has another effect
     remarks: str  # the difference in words, such as " This sets A's timer to 0."
 
 
@@ -280,8 +280,8 @@ def _find_edit(protocol: Protocol, step: Step, before: State, after: State) -> _
 def _describe_action(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, str]:
     """Describe a step without its messages. Return the text that goes before them, and the text that goes after.
 
-    An edited action inherits the original's `describe`, which may no longer be true. So that callback describes what
-    the original would do, and the edit's remarks follow.
+    An edited action inherits the original's `describe`, which may no longer be true. So that callback is used only if
+    the step has the original's effect, and the edit's remarks follow.
     """
     if protocol._cut_step and (cut := protocol._cut_step(step, before, after)):
         return cut.sentence, ""

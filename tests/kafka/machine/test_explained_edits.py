@@ -366,7 +366,7 @@ def test_a_picture_has_the_differences_once_and_the_name_of_the_project():
     notes = (NOTES, NOTES.replace("own.log", "source.log"))
     trace = traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:]))
     texts = " ".join(re.findall(r"<text[^>]*>([^<]*)", svg(StoredTrace(trace, trace._spec, ""))))
-    assert (texts.count("(not 0)"), " in mine," in texts) == (1, True)
+    assert (texts.count("original would"), " in mine," in texts) == (1, True)
 
 
 @pytest.mark.slow

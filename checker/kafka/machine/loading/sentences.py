@@ -1,7 +1,8 @@
 """Words the steps of a trace in which a user's edited copy of the Kafka state machine differs from the original.
 
-A report describes each step in a sentence, and users rarely write their own. So an edited step gets the shipped
-original's sentence, followed by what the edit does besides. For example: "This sets B's flushed to 1."
+A report describes each step in a sentence, and users rarely write their own. An edited step that has the original's
+effect gets the original's sentence, followed by what the edit does besides. For example: "This sets B's flushed to 1."
+Any other step is described by all that it changes, and then by what the original would have left.
 """
 
 from __future__ import annotations
@@ -41,8 +42,8 @@ def describe_edited_step(
 ) -> tuple[str, State | None, str] | None:
     """Describe a step of an edited action, unless it has a sentence in `describe`. This is `Protocol._edited_step`.
 
-    Return three things: its actor, or "" for a fault; the state after the original's step, or None if the original's
-    sentence does not fit; and the sentences on what the edit does besides.
+    Return three things: its actor, or "" for a fault; the state after the step, or None if the original's sentence
+    does not fit; and the sentences on what that sentence leaves out.
     """
     # The pair has both protocols. A state is a tuple of integers (cells), and `shared_cells` are those that both have.
     copy = pair.copy
@@ -54,28 +55,21 @@ def describe_edited_step(
     original_after = pair.apply_original_step(step, before, after)  # None if the original has no such step
     if action._role is StepRole.TEAR:  # it is told as `lose_power`, which covers the original's variables
         original_after = after
+    actor = "" if action._is_fault else next(iter(pair.participants(step)), "")
+    if original_after == after:  # the original's sentence is true, and leaves out only the new variables
+        without_additions = tuple(
+            value if cell in pair.shared_cells else before[cell] for cell, value in enumerate(after)
+        )
+        return actor, after, describe_changes(pair, without_additions, after)
 
-    # The edit "sets" the variables that the original's step does not cover: the new ones, or all if there is no such
-    # step. `without_additions` is the next state with those variables as they were.
-    without_additions = tuple(
-        before[cell] if original_after is None or cell not in pair.shared_cells else value
-        for cell, value in enumerate(after)
-    )
-    extra_sentences = describe_changes(pair, without_additions, after)
-    # It "leaves" another value than the original's step would.
-    leave_phrases = [
-        f"{change.path}={change.after} (not {change.before})"
-        for change in differences(copy, original_after or after, after)
-    ]
-    if leave_phrases:
-        extra_sentences += f" But the edit leaves {listed(leave_phrases)}."
-
+    sentences = describe_changes(pair, before, after)
     # The twin is the original's step with the same action and arguments.
     original_step = pair.twin(step)
-    # The original's sentence fits if its step has the same result, or could be taken here too.
-    is_like_original = original_after == after or (original_step and evaluate(original_step.enabled, before))
-    actor = "" if action._is_fault else next(iter(pair.participants(step)), "")
-    return actor, original_after if is_like_original else None, extra_sentences
+    if original_after and original_step and evaluate(original_step.enabled, before):
+        changes = differences(copy, after, original_after)
+        phrases = [f"{_format_possessive(pair, change.path)} at {change.after}" for change in changes]
+        sentences += f" The original would leave {listed(phrases)}."
+    return actor, None, sentences
 
 
 def name_participants(pair: MachinePair) -> dict[Domain, list[str]]:
