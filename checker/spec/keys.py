@@ -21,6 +21,7 @@ DURABLE: Final = "durable"  # the user's new variables that are assumed to survi
 RELIABLE: Final = "reliable"  # the kinds of message that are assumed never to be lost
 WITHIN_BOUNDS: Final = "within_bounds"  # the properties that may hold only within bounds that the checker chooses
 SCENARIOS: Final = "scenarios"  # runs that the user has written out as tests
+COUNTEREXAMPLE: Final = "counterexample"  # in a scenario
 TESTGEN: Final = "testgen"  # how an implementation differs from the model
 #: Under `restricts`, after an action or `Recoverability`: the user accepts that it is not checked at larger sizes.
 LARGER_SIZES: Final = "larger-sizes"

@@ -6,7 +6,6 @@ walk for every response.
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -19,7 +18,6 @@ from tidegauge.checker.core.trace.trace_file import file_name, load_within
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.one_state import format_value_in, stage_for_state
 from tidegauge.model.errors import TraceError, UsageError
-from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 
@@ -103,12 +101,6 @@ class Explorer:
         # call counts. The label names the expression in error messages.
         stage_for_state(state, self.spec, text, label="eval", to_condition=record_value)
         return value_texts[-1]
-
-    def format_scenario(self, walk: Walk, name: str = "") -> str:
-        """Return the walk as a table for the spec's file."""
-        texts = [name_step(self.protocol, step) for step in self.trace_of(walk).steps]
-        rows = [f"  {json.dumps(text, ensure_ascii=False)}," for text in texts]  # TOML reads the strings of JSON
-        return "\n".join([f"[scenarios.{name or 'mine'}]", "steps = [", *rows, "]", ""])
 
     def trace_to_save(self, walk: Walk) -> Trace:
         """Return the walk as a trace to share. The trace names what it violates, so that it can explain the violation.

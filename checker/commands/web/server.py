@@ -34,6 +34,7 @@ from tidegauge.checker.commands.web.document import (
 )
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.reloading import WatchedDesign
+from tidegauge.checker.commands.web.scenario import format_scenario
 from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace.trace_file import StoredTrace, file_name, render
 from tidegauge.checker.spec.wording import explaining, within_and_source
@@ -256,4 +257,4 @@ def _export_page(explorer: Explorer, walk: Walk) -> dict[str, str]:
 def _export_scenario(explorer: Explorer, walk: Walk) -> dict[str, str]:
     name = _name_download(explorer, "scenario", ".toml")
     confirmation = f"Saved as {name}. Add its lines to the spec, and every check takes these steps."
-    return {"name": name, "text": explorer.format_scenario(walk), "then": confirmation}
+    return {"name": name, "text": format_scenario(explorer, walk), "then": confirmation}

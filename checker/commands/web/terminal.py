@@ -28,6 +28,7 @@ from tidegauge.checker.base.text import (
 )
 from tidegauge.checker.commands.web.explorer import Explorer, Walk
 from tidegauge.checker.commands.web.reloading import WatchedDesign
+from tidegauge.checker.commands.web.scenario import format_scenario
 from tidegauge.checker.commands.web.view import Choice, Standing, View, as_before, broken_here
 from tidegauge.checker.core.result.meaning import spec_display_name
 from tidegauge.checker.core.trace.compact import parse_step
@@ -266,7 +267,7 @@ class Terminal:
     def _show_as_scenario(self, argument: str) -> Iterable[Line]:
         if not re.fullmatch(r"[\w-]*", argument, re.ASCII):
             raise UsageError(f"{argument!r} cannot name a scenario", instead="Use only letters, digits, _ and -")
-        return map(line, self.explorer.format_scenario(self.walk, argument).splitlines())
+        return map(line, format_scenario(self.explorer, self.walk, argument).splitlines())
 
     def _help(self, _argument: str) -> Iterator[Line]:
         rows = [

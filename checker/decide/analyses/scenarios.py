@@ -4,6 +4,9 @@ A scenario has `steps` that must be enabled in turn, such as "write(leader=A)", 
 the steps, and `refused` steps that must be disabled at that point. No state on the way may violate an invariant, unless
 the spec expects that violation.
 
+A scenario that is a `counterexample` to a property has the steps of a bug. A fix may disable any of those steps, or
+change its effect. So such a run ends at the first disabled step, and fails only if it has violated a property by then.
+
 The commands `check` and `gate` run the scenarios first, and a failure takes the place of the check. Scenarios need only
 the evaluator, with no search or solver, and are never cached.
 """
@@ -21,16 +24,18 @@ from tidegauge.checker.core.result.outcome import InvariantOutcome, Outcome, Sce
 from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.core.trace.last_step import holds_on_arrival
 from tidegauge.checker.core.trace.reason import quote_false_condition, reason_for, unmet_requirement
+from tidegauge.checker.core.trace.stuck import stall_at
 from tidegauge.checker.decide.analyses.scenario_steps import ScenarioStep
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.keys import SCENARIOS
+from tidegauge.checker.spec.keys import COUNTEREXAMPLE, SCENARIOS
 from tidegauge.checker.spec.one_line import join_condition_lines
 from tidegauge.checker.spec.one_state import stage_for_state
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.model.language.calls.wording import name_step
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol, State
+from tidegauge.model.language.recovery import Recovery
 
 
 def run_scenarios(spec: Spec) -> tuple[ScenarioResult, ...]:
@@ -46,7 +51,7 @@ def run_scenarios(spec: Spec) -> tuple[ScenarioResult, ...]:
             advice = "Give each a table of its own: [scenarios.NAME]"
             raise scenarios.error(f"{name} is not a scenario", name, instead=advice)
     tables = ((name, scenarios.table(name)) for name in scenarios.values)
-    return tuple(_run_scenario(spec, name, table) for name, table in tables if table)
+    return tuple(run_scenario(spec, name, table) for name, table in tables if table)
 
 
 def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome | None:
@@ -69,9 +74,9 @@ def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) ->
     )
 
 
-def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
+def run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
     """Run one scenario from every initial state. The runs that get through the most steps must all pass."""
-    table.want_only(("steps", "then", "refused"))
+    table.want_only(("steps", "then", "refused", COUNTEREXAMPLE))
     if not any(table.values.values()):
         raise table.error(f"the scenario {name} tests nothing", instead="Give steps, then or refused")
     protocol = spec.protocol()
@@ -80,6 +85,7 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
     refused_steps = list(_parse_steps(protocol, table, "refused"))
     expected_violated = {name for name, expectation in spec.expect.items() if expectation.verdict is Verdict.VIOLATED}
     invariants = [invariant for invariant in protocol.invariants if invariant.name not in expected_violated]
+    tested_property = _find_tested_property(protocol, table, invariants)
 
     def build_result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
         """Return the result of the run through `states`. An empty `failure` is a pass.
@@ -102,7 +108,9 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
                     return build_result(states[: index + 1], f"It violates {goal.name}.", "steps", index - 1, goal=goal)
             previous_state = state
         final_state = states[-1]
-        if steps_taken < len(steps):
+        if isinstance(tested_property, Recovery) and stall_at(protocol, tested_property, final_state):
+            return build_result(states, f"It ends in a state that violates {tested_property.name}.", COUNTEREXAMPLE)
+        if steps_taken < len(steps) and tested_property is None:
             failure = _describe_disabled_step(protocol, steps[steps_taken], final_state)
             return build_result(states, f"Step {steps_taken + 1}, {failure}", "steps", steps_taken)
         # Turn the text into a formula for this state. `blaming` reports an error in it at the line of `then`.
@@ -116,6 +124,20 @@ def _run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
             if failure := _describe_missing_refusal(protocol, refused_step, final_state):
                 return build_result(states, failure, "refused", index)
     return build_result(max(runs, key=len), "")
+
+
+def _find_tested_property(protocol: Protocol, table: Table, invariants: Sequence[Predicate]) -> Predicate | None:
+    """Return the property to which the scenario is a counterexample, or None for a run that must be possible."""
+    if COUNTEREXAMPLE not in table.values:
+        return None
+    if table.values.keys() != {COUNTEREXAMPLE, "steps"}:
+        raise table.error("a counterexample has steps, and no other key", COUNTEREXAMPLE)
+    name = table.text(COUNTEREXAMPLE)
+    for predicate in (*invariants, *(goal for goal in protocol.progress if isinstance(goal, Recovery))):
+        if predicate.name == name:
+            return predicate
+    advice = "Name Recoverability or an invariant that the spec expects to hold"
+    raise table.error(f"a scenario cannot test {name}", COUNTEREXAMPLE, instead=advice)
 
 
 def _describe_disabled_step(protocol: Protocol, scenario_step: ScenarioStep, state: State) -> str:
