@@ -116,7 +116,7 @@ def _open_trace(path: Path, known: Known) -> tuple[Explorer, Walk]:
     spec_with_files = trace._spec or rebuilt_spec
     explorer = Explorer(
         spec_with_files,
-        trace.protocol,
+        trace.protocol._including(featured_properties),  # `Recoverability` is there only on request
         (path.parent, locate_counterexamples(spec_with_files.name)),
         featured_properties,
     )
@@ -138,7 +138,7 @@ def _reload_trace_model(explorer: Explorer, document: dict[str, Any], known: Kno
         spec_files = saved_spec.document
         featured = (*featured, *saved_spec.invariants)
     spec = replace(spec_for_trace(document, known), document=spec_files)
-    return Explorer(spec, spec.full_protocol(), explorer.folders, featured)
+    return Explorer(spec, spec.full_protocol()._including(featured), explorer.folders, featured)
 
 
 def _run_in_terminal(explorer: Explorer, walk: Walk) -> None:
