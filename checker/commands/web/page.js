@@ -11,7 +11,7 @@
 
   const root = recall(model.model);
   let here = root;
-  let picks = []; // what the keys 1 to 9 do here
+  let picks = []; // what each numbered step does here
   let widest = 1; // blocks in the longest lane so far, so that lanes do not jump
 
   function child(parent, step, sentence = "") {
@@ -40,14 +40,22 @@
   // The server
 
   const SILENT = "tidegauge is not responding. Restart it; the part of the URL after # restores this trace.";
+  const RESTARTED = "tidegauge was restarted. Open the URL that it has printed, and add the part of this URL from # on.";
+
+  // A restarted server has another token, and refuses this page's.
+  async function request(what, options) {
+    const answer = await fetch(what, options).catch(() => null);
+    if (answer?.status === 403) throw new Error(RESTARTED);
+    const document = await answer?.json().catch(() => null);
+    if (!document) throw new Error(SILENT);
+    return { isAccepted: answer.ok, document };
+  }
 
   async function ask(what, node, { version = model.model, action = "" } = {}) {
     const body = JSON.stringify(walkTo(node));
     const headers = { Model: encodeURIComponent(version), Action: encodeURIComponent(action) };
-    const answer = await fetch(what, { method: "POST", headers, body }).catch(() => null);
-    if (!answer) throw new Error(SILENT);
-    const document = await answer.json();
-    if (!answer.ok) {
+    const { isAccepted, document } = await request(what, { method: "POST", headers, body });
+    if (!isAccepted) {
       forget(node);
       throw new Error(document.error);
     }
@@ -60,7 +68,9 @@
     forget(node.parent);
   }
 
+  // "unloaded" has the state of the server and the files, and "trouble" what went wrong with the user's last input.
   function tell(trouble, place = "trouble") {
+    if ([SILENT, RESTARTED].includes(trouble) && place === "trouble" && model.revision !== null) return tell(trouble, "unloaded");
     if (byId(place).textContent !== trouble) byId(place).textContent = trouble; // a screen reader repeats an alert
     byId(place).hidden = !trouble;
   }
@@ -79,7 +89,7 @@
   const go = (node) => attempt(() => visit(node));
 
   async function visit(node, { replacesAddress = !location.hash } = {}) {
-    const held = ["choices", "steps", "properties"].find((id) => byId(id).contains(document.activeElement));
+    const held = ["choices", "steps", "properties", "broken", "state"].find((id) => byId(id).contains(document.activeElement));
     node.view ??= await ask("view", node);
     lead(node, node.view.steps);
     const end = endOf(node);
@@ -94,9 +104,12 @@
   }
 
   // The focused element is redrawn, so a keyboard user would have to start again at the top of the page.
+  // In one column the page has scrolled to the new state, and the focus follows it there.
   function focusAfter(held) {
-    const next = held === "choices" ? byId("choices").querySelector("button") : byId("steps").querySelector("[aria-current]");
-    next?.focus({ preventScroll: true });
+    if (held === "state") return byId("state").focus({ preventScroll: true });
+    const selector = held === "choices" ? "#choices button" : "#steps [aria-current]";
+    const next = held !== "broken" && matchMedia("(min-width: 62rem)").matches && document.querySelector(selector);
+    (next || byId("sentence")).focus();
   }
 
   const undo = () => here.parent !== root && go(here.parent);
@@ -153,7 +166,7 @@
   const POLL_MILLISECONDS = 700;
 
   async function watchSaves() {
-    const saves = await fetch("saves").then((answer) => answer.json()).catch(() => ({ error: SILENT }));
+    const saves = await request("saves").then(({ document }) => document, ({ message }) => ({ error: message }));
     tell(saves.error, "unloaded");
     if (saves.revision > model.revision) soon(reload)();
     else setTimeout(watchSaves, POLL_MILLISECONDS);
@@ -230,7 +243,7 @@
 
   const lost = (view) => (view.broken.length ? view.lost.map((text) => make("p", "lost", text)) : []);
 
-  const DIFF_CLASSES = { "- ": "diff", "+ ": "diff new" };
+  const DIFF_CLASSES = { "- ": "diff", "+ ": "diff new", "  ": "diff context" };
 
   // The cause of a violation stays while the user goes back through the steps that lead to it.
   function findCause() {
@@ -243,7 +256,10 @@
   function cause() {
     const { heading, texts } = findCause();
     if (!heading) return [];
-    const paragraphs = texts.map((text) => make("p", DIFF_CLASSES[text.slice(0, 2)] ?? "", text));
+    const paragraphs = texts.map((text) => {
+      const classes = DIFF_CLASSES[text.slice(0, 2)];
+      return classes ? make("p", classes, text) : within(make("p"), ...quoted(text));
+    });
     return [disclosure("cause", "reason cause", make("summary", "", heading), ...paragraphs)];
   }
 
@@ -350,7 +366,7 @@
     row("fails for", code(reason.bindings));
     row("failing", code(reason.condition));
     row("in", code(reason.where));
-    row("false", code(reason.comparison));
+    row("false", reason.comparison && within(make("span"), ...quoted(reason.comparison)));
     for (const [path, value] of reason.readings) row(path, code(value));
     return list;
   }
@@ -493,10 +509,32 @@
     End: () => go(endOf(here)),
   };
 
+  const SCROLLING_KEYS = ["ArrowDown", "ArrowUp", "Home", "End"];
+
+  // A step's number may have several digits, so digits only select a step, and Enter takes it.
+  let digits = "";
+
+  function select(number) {
+    const element = byId("choices").querySelectorAll(".choice:not(.other)")[number - 1];
+    tell(element || !number ? "" : `No step has the number ${number}.`);
+    (element ?? byId("sentence")).focus();
+  }
+
+  function readKey({ key, target }) {
+    const typed = digits;
+    digits = "";
+    if (typed && key === "Enter") return () => picks[typed - 1]?.();
+    if (/^\d$/.test(key) || (typed && key === "Backspace")) {
+      digits = key === "Backspace" ? typed.slice(0, -1) : typed + key;
+      const number = Number(digits);
+      return () => select(number);
+    }
+    return SCROLLING_KEYS.includes(key) && target.closest("#state, #broken") ? null : KEYS[key];
+  }
+
   function pressed(event) {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const number = /^[1-9]$/.test(event.key) ? Number(event.key) : 0;
-    const work = number ? () => picks[number - 1]?.() : KEYS[event.key];
+    if (event.ctrlKey || event.metaKey || event.altKey || event.key === "Shift") return; // some keyboards shift digits
+    const work = readKey(event);
     if (!work) return;
     event.preventDefault();
     soon(work)();
@@ -515,6 +553,7 @@
   for (const [id, work] of Object.entries(BUTTONS)) byId(id).addEventListener("click", soon(work));
   onToggle(keepOpen("disabled", byId("impossible")), showDisabled);
   addEventListener("keydown", pressed);
+  addEventListener("click", () => (digits = ""));
   addEventListener("popstate", soon(fromAddress));
   soon(fromAddress)();
   if (model.revision !== null) watchSaves();

@@ -40,6 +40,7 @@ def site() -> Iterator[Site]:
 def page(browser: Browser, site: Site) -> Browser:
     browser.look(1280)
     browser.visit(site.address)
+    shows(browser, BEGIN)  # or the page would store its tree again
     browser.value("sessionStorage.clear()")
     browser.visit(site.address)
     shows(browser, BEGIN)
@@ -82,7 +83,7 @@ def test_a_double_click_takes_one_step(page: Browser) -> None:
 
 
 def test_the_keyboard_is_enough(page: Browser) -> None:
-    page.press("4", "6", "6")
+    page.press("4", "Enter", "6", "Enter", "6", "Enter")
     shows(page, WRITTEN)
     page.press("Backspace", "ArrowLeft")
     shows(page, ELECTED)
@@ -94,19 +95,69 @@ def test_the_keyboard_is_enough(page: Browser) -> None:
     shows(page, WRITTEN)
     page.press("Home")
     shows(page, BEGIN)
-    page.press("ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowUp", "Enter")
+    page.press("ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowUp", "Enter")
     shows(page, ELECTED)
 
 
+def is_focus_in_view(page: Browser) -> bool:
+    """Whether the middle of the focused element can be seen, and is not below the bar."""
+    left, top, width, height = box(page, "document.activeElement")
+    seen = f"document.elementFromPoint({left + width / 2}, {top + height / 2})"
+    return page.value(f"document.activeElement !== document.body && document.activeElement.contains({seen})")
+
+
+@pytest.mark.required
+def test_a_number_of_two_digits_takes_one_step(browser: Browser) -> None:
+    spec = load_spec(KIP_279).changed({"replicas": 6})
+    explorer = Explorer(spec, spec.protocol())
+    choices = explorer.view(Walk()).choices
+    browser.look(1280)
+    with serving(explorer) as site:
+        browser.visit(site.address)
+        shows(browser, BEGIN)
+        browser.press("9", "9", "Enter", "1", "3", "Backspace", "2", "Enter")
+        shows(browser, choices[11].sentence)
+        browser.press("Home")
+        shows(browser, BEGIN)
+        assert steps(browser) == [f"0 {BEGIN}", f"1 {choices[11].sentence}"]
+
+
+@pytest.mark.required
+@pytest.mark.parametrize("width", [390, 1280])
+def test_the_focus_stays_in_view(width: int, page: Browser) -> None:
+    page.look(width, 400)
+    for position in ("after 1 step", "after 2 steps"):
+        for number in range(page.value("document.querySelectorAll('.choice').length")):
+            page.press("ArrowDown")
+            until(partial(is_focus_in_view, page), f"choice {number} is out of sight".format)
+        page.press("4", "Enter")
+        is_there = partial(page.value, f"document.getElementById('position').textContent === '{position}'")
+        until(is_there, position.format)
+        assert is_focus_in_view(page)
+
+
+@pytest.mark.required
+@pytest.mark.parametrize("width", [390, 1280])
+def test_arrows_scroll_the_full_state(width: int, page: Browser) -> None:
+    page.look(width, 400)
+    summary = "document.querySelector('#state > details > summary')"
+    page.value(f"{summary}.focus()")
+    page.press("Enter")
+    top = box(page, summary)[1]
+    page.press("ArrowDown", "ArrowDown")
+    until(lambda: box(page, summary)[1] < top, lambda: "the state has not scrolled")
+    assert page.value(f"document.activeElement === {summary}")
+
+
 def test_the_browser_s_own_way_back(page: Browser) -> None:
-    page.press("4", "4")
+    page.press("4", "Enter", "4", "Enter")
     shows(page, ELECTED_AGAIN)
     page.value("history.back()")
     shows(page, ELECTED)
 
 
 def test_a_link_restores_a_walk(page: Browser, site: Site) -> None:
-    page.press("4", "4")
+    page.press("4", "Enter", "4", "Enter")
     shows(page, ELECTED_AGAIN)
     link = page.value("location.href")
     page.value("sessionStorage.clear()")
@@ -123,7 +174,7 @@ def test_a_link_restores_a_walk(page: Browser, site: Site) -> None:
 
 @pytest.mark.slow
 def test_other_ways_survive_a_reload(page: Browser) -> None:
-    page.press("4", "4", "ArrowLeft", "1", "1", "ArrowLeft")
+    page.press("4", "Enter", "4", "Enter", "ArrowLeft", "1", "Enter", "1", "Enter", "ArrowLeft")
     until(lambda: len(steps(page)) == 5 and page.text("#position") == "after 2 steps", lambda: str(steps(page)))
     before = steps(page)
     page.visit(page.value("location.href"))
@@ -151,7 +202,7 @@ def test_the_conditions_that_disable_an_action_are_shown(page: Browser) -> None:
 
 def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
     page.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(tmp_path))
-    page.press("4", "4")
+    page.press("4", "Enter", "4", "Enter")
     shows(page, ELECTED_AGAIN)
     trace, story = tmp_path / "published-kip-279-walk.json", tmp_path / "published-kip-279-walk.html"
     for button, path in (("#trace", trace), ("#story", story)):
@@ -198,7 +249,7 @@ def test_three_replicas_and_every_step_fit_a_laptop(browser: Browser, tmp_path: 
 
 def test_on_a_phone_the_next_steps_are_a_tap_away(page: Browser) -> None:
     page.look(390, 844)
-    page.press("4", "4")
+    page.press("4", "Enter", "4", "Enter")
     shows(page, ELECTED_AGAIN)
     click(page, "#onward")
     until(lambda: is_near_the_top(page, "#next"), lambda: "the choices are out of sight")
@@ -230,7 +281,7 @@ def test_a_page_whose_server_has_ended_says_so(browser: Browser) -> None:
     with serving(explorer_of(KIP_279)) as site:
         browser.visit(site.address)
         shows(browser, BEGIN)
-    browser.press("1")
+    browser.press("1", "Enter")
     until(lambda: "not responding" in browser.text("#trouble"), lambda: "no word about it")
     assert browser.text("#sentence") == BEGIN
     browser.complaints.clear()  # the browser says so, too
@@ -277,7 +328,7 @@ def test_a_hostile_model_runs_no_script(browser: Browser) -> None:
         shows(browser, HOSTILE)
         assert browser.text("h1") == HOSTILE
         assert browser.text(".name") == HOSTILE
-        browser.press("1")
+        browser.press("1", "Enter")
         until(lambda: "after 2 steps" in browser.text("#position"), lambda: browser.text("#position"))
         assert browser.value("document.querySelectorAll('img').length") == 0
         assert browser.value("document.scripts.length") == 2

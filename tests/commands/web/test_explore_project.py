@@ -12,14 +12,15 @@ import pytest
 import typed_edits
 from browser import Browser
 from command_line import elsewhere, shared_cache, started, tidegauge
-from walks import click, until
+from walks import click, serving, until
 
 from tidegauge.checker.cli.explore import _open_explorer
 from tidegauge.checker.cli.options import ModelChoice
+from tidegauge.checker.commands.export.project import last_counterexample
 from tidegauge.checker.commands.web.explorer import Walk
 from tidegauge.checker.commands.web.reloading import WatchedDesign
 from tidegauge.checker.commands.web.terminal import Terminal, converse
-from tidegauge.checker.spec import NOTHING_KNOWN
+from tidegauge.checker.spec import NOTHING_KNOWN, Known, load_spec
 from tidegauge.model.internal.seen import snapshot
 
 MACHINE = Path("mine/machine.py")
@@ -142,11 +143,51 @@ def test_the_page_follows_the_file(browser: Browser) -> None:
         assert kept[:3] == steps[:3]
 
 
+@pytest.mark.required
+def test_a_fix_that_gets_stuck_is_shown_beside_a_counterexample(browser: Browser) -> None:
+    write_early_commit()
+    with exploring(browser, "mine"):
+        assert "Recoverability" in " ".join(list_texts(browser, "#properties section li"))
+        save(MACHINE, EARLY_COMMIT, f"{RIGHT_COMMIT} + 1")
+        wait_for(browser, "#reloaded", "advance_high_watermark(leader=A)")
+        click(browser, "#steps li:nth-child(2) a")  # the write, which can never be committed
+        wait_for(browser, "#broken", "Recoverability")
+
+
+@pytest.mark.slow
+def test_a_save_with_an_error_is_not_called_loaded(browser: Browser) -> None:
+    DESIGN.write_text(COUNTERS, encoding="utf-8")
+    with exploring(browser, str(DESIGN)):
+        save(DESIGN, "state.left < 3", "state.left < 1")
+        wait_for(browser, "#reloaded", "loaded")
+        save(DESIGN, "state.left < 1", "state.left <")
+        wait_for(browser, "#unloaded", "counters.py:")
+        assert not browser.value("document.getElementById('reloaded').checkVisibility()")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_watched", [False, True])
+def test_a_restarted_server_is_reported_once(browser: Browser, is_watched: bool) -> None:
+    DESIGN.write_text(COUNTERS, encoding="utf-8")
+    with snapshot(), serving(_open_explorer(str(DESIGN), NO_FLAGS, NOTHING_KNOWN)[0]) as site:
+        if not is_watched:
+            site.design._contents.clear()
+        browser.visit(site.address)
+        wait_for(browser, "#choices", "1")
+        site.token = "another"
+        click(browser, ".choice")
+        wait_for(browser, "[role=alert]", "restarted")
+        browser.value("new Promise((resolve) => setTimeout(resolve, 1000))")  # the next poll
+        assert len([*filter(None, list_texts(browser, "[role=alert]"))]) == 1
+        browser.call("Page.navigate", url="about:blank")
+    browser.complaints.clear()  # the browser logs each refusal
+
+
 @pytest.mark.slow
 def test_a_save_keeps_undone_steps_and_other_branches(browser: Browser) -> None:
     DESIGN.write_text(COUNTERS, encoding="utf-8")
     with exploring(browser, str(DESIGN)):
-        browser.press("2", "Home", "1", "1", "2", "ArrowLeft")
+        browser.press("2", "Enter", "Home", "1", "Enter", "1", "Enter", "2", "Enter", "ArrowLeft")
         until(lambda: len(list_texts(browser, "#steps .undone")) == 1, lambda: browser.text("#steps"))
         wait_for(browser, "#position", "after 2 steps")
         save(DESIGN, "state.left < 3", "state.left < 1")
@@ -172,9 +213,10 @@ def test_the_cause_stays_and_the_walk_becomes_a_scenario(browser: Browser, tmp_p
             click(browser, button)
             until(Path(name).is_file, f"{name} was not saved".format)
     scenario = Path("mine-scenario.toml").read_text(encoding="utf-8")
-    assert len(tomllib.loads(scenario)["scenarios"]["mine"]["steps"]) == int(marked[0])
+    ((name, table),) = tomllib.loads(scenario)["scenarios"].items()
+    assert len(table["steps"]) == int(marked[0])
     save(MACHINE.with_suffix(".toml"), TINY, f"{TINY}\n{scenario}")
-    assert "mine passed" in tidegauge("check", "mine", "--workers=1").out
+    assert f"{name} passed" in tidegauge("check", "mine", "--workers=1").out
 
 
 @contextmanager
@@ -182,7 +224,7 @@ def calling(browser: Browser) -> Iterator[None]:
     """Show a state with a request in flight, and every step of its action."""
     typed_edits.project("small", LEASE, TINY)
     with exploring(browser, "mine"):
-        browser.press("2")  # the step that only sends
+        browser.press("2", "Enter")  # the step that only sends
         wait_for(browser, "#position", "after 1 step")
         click(browser, "#impossible > summary")
         wait_for(browser, "#impossible", "fetch_record")
@@ -269,6 +311,18 @@ def test_a_counterexample_s_design_follows_its_spec_and_keeps_its_start() -> Non
     assert design.refresh()
     assert design.explorer.spec.all_bounds()["log_size"] == 2
     assert design.keep_walk(earlier, Walk(2)).walk == Walk(2)
+
+
+@pytest.mark.slow
+def test_the_project_s_properties_are_checked_however_it_is_opened() -> None:
+    write_early_commit()
+    spec = load_spec("mine/machine.toml")
+    subjects = dict.fromkeys(("mine", "mine/machine.toml", "mine/machine.py"), NOTHING_KNOWN)
+    for subject, known in (subjects | {str(last_counterexample(spec)): Known(spec)}).items():
+        explorer, _ = _open_explorer(subject, NO_FLAGS, known)
+        assert explorer.reload is not None
+        for version in (explorer, explorer.reload()):
+            assert {predicate.name for predicate in version.protocol.properties} >= {*spec.invariants}
 
 
 def test_the_terminal_follows_the_file() -> None:
