@@ -32,9 +32,12 @@ def describe_breaking_line(trace: Trace) -> str:
     watcher = _InvariantWatcher(trace)
     stage_again(trace.protocol, trace.steps[-1], watcher.observe)
     line = watcher.breaking_line
-    edits = find_edits(trace._spec) if trace._spec else None
-    if line is None or (edits and not edits.is_edited(line) and find_blamed_edits(trace)):
+    if line is None:
         return ""
+    if trace._spec and find_blamed_edits(trace):
+        edits = find_edits(trace._spec)
+        if edits and not edits.is_edited(line):
+            return ""
     return f"{line.portable} in step {len(trace.steps)}: `{line.source()}`"
 
 

@@ -144,9 +144,11 @@ def test_a_trace_and_its_picture_begin_with_the_leader():
 
 
 @pytest.mark.slow
-def test_an_edited_effect_lists_only_the_differences():
+def test_an_edited_effect_is_followed_by_only_what_differs_in_the_original():
     trace = traced((NOTES, NOTES.replace("own.log", "source.log")), LOSS[:2], "")
-    assert re.findall(r"\S+=\S+", trace.sentences()[1]) == ["replicas[A].positions[B]=1"]
+    effect, _, original_effect = trace.sentences()[1].partition("original")
+    assert "positions[B] to 1" in effect
+    assert re.findall(r"(\S+) at (\d)", original_effect) == [("positions[B]", "0")]
 
 
 @pytest.mark.slow
@@ -160,7 +162,7 @@ def test_a_step_with_the_originals_effect_keeps_its_arrows():
 def test_a_step_that_the_original_neither_allows_nor_matches_has_only_its_actor():
     sentence = traced((*ANY, RAISES, "pass"), LOSS[:4], "").sentences()[-1]
     assert sentence.startswith("A runs advance_high_watermark(leader=A)")
-    assert re.findall(r"\S+=\S+", sentence)[1:] == ["replicas[A].high_watermark=0"]
+    assert re.findall(r"(\S+) (?:to|at) \d", sentence) == ["acknowledged[m0]"]
 
 
 @pytest.mark.slow
@@ -303,7 +305,7 @@ def test_a_loop_over_the_brokers_has_only_the_fields_that_it_reads(loop):
     edits = (COMMITS, f"{loop}\n        require(other.up or other.truncating, len(other.log) < 2)\n    {ANY[1]}")
     text = " ".join(cause_of(traced(edits, LOSS)).sentences)
     assert "epoch_cache" not in text
-    assert re.search(r"len\(other.log\) is 1\D+0", text)
+    assert re.findall(r"len\(other.log\) of (\w) is (\d)", text) == [("A", "1"), ("B", "1"), ("C", "0")]
 
 
 @pytest.mark.slow

@@ -221,4 +221,4 @@ def test_an_edited_step_of_the_controller_is_drawn_in_its_lane():
     step, end = next(each for each in successors(protocol, start) if each[0].action == "fence")
     [note] = drawn_step(protocol, step, start, end)
     assert note.over == ("Controller",)
-    assert note.text.endswith("quorum.isr at {A}.")
+    assert "quorum.isr at {A}" in note.text

@@ -165,7 +165,7 @@ def _find_skipped(body: Sequence[_Statement], lines: Collection[SourceLocation])
     A step that goes on from an await is first seen at or after that await, and has run nothing above that line.
     """
     start = next((index for index in range(1, len(body)) if any(map(body[index].covers, lines))), 0)
-    skipped = set()
+    skipped: set[_Statement] = set()
     if any(statement.has_await for statement in body[: start + 1]):
         skipped.update(body[1:start])
     next_run_column = 0
