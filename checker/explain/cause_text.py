@@ -16,19 +16,21 @@ _MOST_QUOTED_LINES: Final = 18
 
 def cause_lines(cause: Cause, width: int, abridges: bool) -> list[Line]:
     """Return the heading, such as "◆ Cause: step 5 truncates m0, which B should keep.", and the text below it."""
-    texts: Sequence[str]
-    if blames_edit(cause):
-        # The paragraphs are kept apart, since some are lines of the edit's diff.
-        texts = _abridge_quotations(cause, width) if abridges else cause.paragraphs
-    elif cause.is_in_words:  # it is clear without the values of the variables
-        texts = (" ".join(cause.sentences),)
-    else:
-        sentences_and_values = cause.texts
-        texts = (" ".join(sentences_and_values),)
+    texts = _abridge_quotations(cause, width) if abridges and blames_edit(cause) else list_paragraphs(cause)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
     for text in texts:
         lines += _wrap_paragraph(text, width)
     return lines
+
+
+def list_paragraphs(cause: Cause) -> Sequence[str]:
+    if blames_edit(cause) or cause.is_in_words:  # it is clear without the values of the variables
+        return cause.paragraphs
+    return (" ".join(cause.texts),)
+
+
+def is_diff_line(paragraph: str) -> bool:
+    return paragraph.startswith(("- ", "+ ", "  "))
 
 
 def _abridge_quotations(cause: Cause, width: int) -> list[str]:
@@ -50,7 +52,7 @@ def blames_edit(cause: Cause) -> bool:
 
 def _wrap_paragraph(text: str, width: int) -> list[Line]:
     """Wrap a sentence of a cause. A line of a diff keeps its indentation, and is coloured by its sign."""
-    if not text.startswith(("- ", "+ ", "  ")):
+    if not is_diff_line(text):
         return wrapped(text, width, margin="  ")
     # The head is the sign or mark with the code's indentation, so that a continued line starts below the code.
     code = re.sub(r"^\s*((ran|lost|part) +\d+: )?", "", text[2:])

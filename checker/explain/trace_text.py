@@ -42,8 +42,10 @@ def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[L
             yield from summarise_failure(spec, trace, timeline, max(width, _MIN_WIDTH), is_alone=len(traces) == 1)
 
 
-def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int, abridges: bool = True) -> Iterator[Line]:
-    """The steps of the first trace, and its cause. With `abridges`, the edit is shortened to fit on a screen."""
+def counterexample_lines(
+    spec: Spec, traces: Sequence[Trace], width: int, abridges: bool = True, *, explains: bool = True
+) -> Iterator[Line]:
+    """The steps of the first trace, and with `explains` its cause. `abridges` shortens the edit to fit on a screen."""
     same_traces = _select_same_traces(spec, traces)
     trace = same_traces[0]
     width = max(width, _MIN_WIDTH)
@@ -53,6 +55,8 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int, abridg
     # The first row says who leads at the start. Abridging leaves out what the logs beside a sentence already show.
     opening = traits_of(spec.protocol_source).abridge_sentence(timeline._opening)
     yield from step_table(timeline, [opening, *_abridge_steps(spec, trace, timeline)], width)
+    if not explains:
+        return
     if cause:
         yield from (BLANK, *cause_lines(cause, width, abridges))
     else:

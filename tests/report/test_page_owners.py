@@ -71,3 +71,27 @@ def test_a_page_of_an_earlier_release_is_replaced_from_another_folder():
     start("designs/lock", is_wrong=True)
     assert gate_from("designs/lock") == 1
     assert list_verdicts() == ["designs/other: PASSED", "lock: FAILED"]
+
+
+def list_links(name):
+    return re.findall(r'<a href="([^"#]+)"', Path("report", name).read_text("utf-8"))
+
+
+def test_an_earlier_page_is_listed_with_its_result():
+    start("wrong", is_wrong=True)
+    start("right")
+    assert (gate_from("wrong"), gate_from("right")) == (1, 0)
+    assert re.search(
+        r'wrong.html</a>\s*</th>\s*<td class="bad"[^>]*>failed', Path("report/index.html").read_text("utf-8")
+    )
+
+
+def test_a_review_leads_to_the_index_and_to_its_runs():
+    start("lock", is_wrong=True)
+    assert gate_from("lock") == 1
+    assert {*list_links("lock.html")} == {path.name for path in Path("report").iterdir()} - {"lock.html"}
+
+
+def test_a_mistyped_project_gets_no_page():
+    assert gate_from(".", "lokc") == 2
+    assert [path.name for path in Path("report").iterdir()] == ["index.html"]

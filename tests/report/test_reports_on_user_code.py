@@ -110,7 +110,7 @@ def test_a_pass_names_the_properties_that_it_covers():
 
 def test_a_users_text_is_no_markup_on_the_page():
     pages, _ = gate_pages(
-        Gate((result("<i>", FindingKind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {}, Path("report"), ()
+        Gate((result("<i>", FindingKind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE, {}, Path("report"), {}
     )
     page = pages["index.html"]
     assert "<i>" not in page
@@ -124,7 +124,7 @@ def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
     ended = tidegauge("gate", "mine/mine.toml", "--report", "report", "--summary", "summary.md")
     page = Path("report/index.html").read_text()
     words = html.unescape(re.sub("<[^>]*>", " ", page.partition("</head>")[2]))
-    for report in (ended.out, Path("summary.md").read_text().lstrip("#"), words):
+    for report in (ended.out, Path("summary.md").read_text().lstrip("#").replace("\\", ""), words):
         text = " ".join(report.split())
         assert text.startswith("FAILED: 1 of 1 spec")
         assert text.index("Durability") < text.index("policy.py:7") < text.index("Agreement")

@@ -119,7 +119,7 @@ def test_a_docstring_a_comment_and_a_title_stay_text(design, code):
     write_lamp(design)
     for page in review("lamp", code=code):
         assert not {"script", "img", "em", "s"} & {*page.tags}
-        assert all(address.startswith("#section-") for address in page.links)
+        assert all(address.startswith("#section-") or Path("report", address).is_file() for address in page.links)
         # Each of these two is shown by itself, and again in its file.
         assert page.text.count(f"title {MARKUP}") >= 2
         assert page.text.count(f"docstring {MARKUP}") >= 2
@@ -393,9 +393,8 @@ def test_a_failed_page_begins_with_the_false_condition_and_its_picture(browser, 
     assert "`" not in condition
     assert browser.value("document.querySelector('svg').getBoundingClientRect().top") < 700
     assert browser.text("tr:has(.surprise) th") == "Intact"
-    targets = browser.value(
-        "[...document.querySelectorAll('nav a')].map((link) => document.querySelector(link.hash).innerText)"
-    )
+    links = "[...document.querySelectorAll('[aria-label=Sections] a')]"
+    targets = browser.value(f"{links}.map((link) => document.querySelector(link.hash).innerText)")
     assert targets == browser.value("[...document.querySelectorAll('h2')].map((heading) => heading.innerText)")
     overflowing = "[...document.querySelectorAll('html, .text')].filter((e) => e.scrollWidth > e.clientWidth)"
     assert browser.value(f"{overflowing}.length") == 0

@@ -86,10 +86,13 @@ class Entry:
         names = [finding.name for finding in self.folded if finding.name in self.gated.predicates]
         return f"Not decided, since the check stopped at the counterexample: {listed(names)}." if names else ""
 
+    def list_same_traces(self, trace: Trace) -> list[Trace]:
+        """Return a counterexample's trace for every property that the same run violates."""
+        return [other for other in self._all_traces if same_story(other, trace)]
+
     def show_trace(self, trace: Trace) -> Iterator[Block]:
-        """Yield a counterexample, headed by every property that the same run violates."""
         assert self.gated.spec is not None
-        return show_run(self.gated.spec, [other for other in self._all_traces if same_story(other, trace)])
+        return show_run(self.gated.spec, self.list_same_traces(trace))
 
     @property
     def sentence(self) -> str:

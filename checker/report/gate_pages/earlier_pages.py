@@ -6,20 +6,25 @@ folder a gate runs, and in whichever checkout.
 
 from __future__ import annotations
 
+import html
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 from urllib.parse import quote, unquote
 
 from tidegauge.checker.base.shipped_files import shipped_name
+from tidegauge.checker.base.text import Style
 from tidegauge.checker.core.result.meaning import PROJECT_SPECS
 from tidegauge.checker.migrations.pages import list_name_digests, read_name_digest
 from tidegauge.checker.report.blocks import Block, Cell, Heading, Paragraph, Table
 from tidegauge.checker.report.folder import read_report
 
 _LABEL: Final = re.compile(r"<!-- spec (\S+) -->(?=\s*\Z)")
+_TITLE: Final = re.compile(r"<title>([^<]*)</title>")
+#: The title of a review ends with its status. A counterexample's title has none, since the spec may expect it.
+_STYLES: Final = {"PASSED": Style.GOOD, "FAILED": Style.BAD, "ERROR": Style.BAD, "INCONCLUSIVE": Style.WARNING}
 _SHIPPED: Final = "shipped:"
 #: A design may be given by its spec or by its code.
 _SUFFIXES: Final = (".toml", ".py")
@@ -33,20 +38,21 @@ def label_page(folder: Path, spec_file: Path) -> str:
     return f"<!-- spec {quote(os.fsencode(path))} -->\n"
 
 
-def list_other_names(folder: Path, spec_files: Iterable[Path]) -> list[str]:
-    """Return the file names of the folder's pages of all but these specs. Raises `OutputError`."""
+def find_other_pages(folder: Path, spec_files: Iterable[Path]) -> dict[str, str]:
+    """Return the titles of the folder's pages of all but these specs, by file name. Raises `OutputError`."""
     labels = {label_page(folder, file): _locate_project(_locate_spec(file)) for file in spec_files}
     project_names = {project.name for project in labels.values()}
     name_digests = {digest for project in labels.values() for digest in list_name_digests(project)}
-    other_names = []
+    titles = {}
     for name, page in read_report(folder).items():
         if label := _LABEL.search(page):
             is_other = f"{label[0]}\n" not in labels and _name_moved_project(folder, label[1]) not in project_names
         else:
             is_other = read_name_digest(page) not in (None, *name_digests)
         if is_other:
-            other_names.append(name)
-    return other_names
+            title = _TITLE.search(page)
+            titles[name] = html.unescape(title[1]) if title else ""
+    return titles
 
 
 def _locate_spec(file: Path) -> Path:
@@ -68,8 +74,13 @@ def _name_moved_project(folder: Path, quoted_path: str) -> str | None:
     return None if is_there else _locate_project(path).name
 
 
-def list_other_pages(file_names: Iterable[str]) -> Iterator[Block]:
-    if rows := [[Cell(name, link=name)] for name in file_names]:
+def list_other_pages(titles: Mapping[str, str]) -> Iterator[Block]:
+    if rows := [[Cell(name, link=name), _describe_result(title)] for name, title in titles.items()]:
         yield Heading("Pages of earlier gates")
-        yield Paragraph("These specs were not checked this time, and may have changed since.")
-        yield Table((), rows)
+        yield Paragraph("The result above does not cover these specs. They may have changed since they were checked.")
+        yield Table(("page", "result at that time"), rows)
+
+
+def _describe_result(title: str) -> Cell:
+    status = title.rpartition(": ")[2]
+    return Cell(status.lower(), _STYLES[status]) if status in _STYLES else Cell(f"a run for {title}")

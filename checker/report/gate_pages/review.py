@@ -6,6 +6,7 @@ terminal's report only names. The sentences on assumptions and declarations are 
 
 from __future__ import annotations
 
+import os
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
@@ -17,7 +18,7 @@ from tidegauge.checker.base.text import Style, one_line
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.analysis.mutant_results import MutationReport
 from tidegauge.checker.commands.suite.digest import compute_digest, list_project_files
-from tidegauge.checker.commands.suite.gated import Gate
+from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
 from tidegauge.checker.core.result.finding_kinds import About, Effect, FindingKind
 from tidegauge.checker.core.result.meaning import Extent
 from tidegauge.checker.core.result.outcome import PROOF
@@ -84,8 +85,15 @@ def build_reviews(
     return {
         entry.gated.name: [*_describe_review(entry, flags, recall_mutants)]
         for entry in entries(gate, repository)
-        if not shipped_name(Path(entry.gated.file)) or (entry.gated.spec and entry.gated.spec.code)
+        if _is_design(entry.gated)
     }
+
+
+def _is_design(gated: GatedSpec) -> bool:
+    """A name that leads to no file, as after a typing error, is no design. Only the index reports it."""
+    if shipped_name(Path(gated.file)):
+        return bool(gated.spec and gated.spec.code)
+    return gated.spec is not None or os.path.lexists(gated.file)
 
 
 def _describe_review(
@@ -130,7 +138,7 @@ def _tabulate_problems(items: Iterable[Item]) -> Table:
 
 def _describe_verdict(entry: Entry, flags: Sequence[str]) -> Iterator[Block]:
     gated = entry.gated
-    yield Paragraph(_STATUS_TEXTS.get(entry.status, f"The design has not passed. {entry.sentence}"))
+    yield Paragraph(Quoting(_STATUS_TEXTS.get(entry.status, f"The design has not passed. {entry.sentence}")))
     if not gated.exit_code and gated.result and gated.result.traces:
         yield Paragraph("The spec expects a violation, so this pass does not mean that the design is right.")
     if any(flag.startswith("--invariant") for flag in flags):
@@ -151,8 +159,8 @@ def _build_property_row(entry: Entry, name: str, verdict: str) -> list[Cell]:
     if predicate := entry.gated.predicates.get(name):
         meaning = predicate.summary or (f"As defined at {predicate.place.portable}." if predicate.place else "")
     if any(finding.name == name and finding.effect is Effect.FAILS for finding in entry.gated.surprises):
-        return [Cell(name, Style.BAD), Cell(meaning), Cell(verdict, Style.BAD, is_unexpected=True)]
-    return [Cell(name), Cell(meaning), Cell(verdict)]
+        return [Cell(name, Style.BAD), Cell(meaning), Cell(Quoting(verdict), Style.BAD, is_unexpected=True)]
+    return [Cell(name), Cell(meaning), Cell(Quoting(verdict))]
 
 
 def _explain_words(result: Result) -> Iterator[str]:
@@ -197,7 +205,7 @@ def _describe_assumptions(result: Result) -> Iterator[Block]:
             *(proviso.text for proviso in invariant._provisos),
             findings.text(FindingKind.SKIPS, name=invariant.name),
         )
-        yield Fact(f"Limits of {invariant.name}", " ".join(limits).strip())
+        yield Fact(f"Limits of {invariant.name}", Quoting(" ".join(limits).strip()))
     yield from answer_questions(result)
 
 
