@@ -16,14 +16,15 @@ using only the steps that involve no fault (`benign`).
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import groupby, islice
 from typing import Final, NamedTuple
 
 from tidegauge.checker.base.text import listed
+from tidegauge.checker.core.trace.enabling import find_enabling_updates
 from tidegauge.checker.core.trace.kafka_comparison import Usual
-from tidegauge.checker.core.trace.reason import deciding_paths, find_deciding_cells, quote_expression
+from tidegauge.checker.core.trace.reason import deciding_paths, find_deciding_cells, quote_expression, unmet_requirement
 from tidegauge.checker.core.trace.repetition import find_repetition
 from tidegauge.checker.core.trace.stuck import MOST_STATES, FaultFreeRuns, Stall, conjuncts
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
@@ -206,11 +207,29 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
 
     states = states[:: 1 + len(states) // _MAX_EXAMINED_STATES]  # an even sample
     futile_steps = _find_futile_steps(stall)
+    # An edited effect may only have led to the state in which an edited guard refuses a step of the original. The cause
+    # of a copy's stall quotes such an effect in any case, but a guard only if it is the obstacle.
+    if kafka.edits and not futile_steps:
+        suspects = _find_nearly_enabled(runs, states, runs.clause.benign, kafka)
+        refused_steps = (
+            suspect
+            for suspect in suspects
+            if kafka.is_users(suspect.place) and kafka.takes(suspect.step, suspect.state)
+        )
+        yield from _select_helpful_steps(runs, refused_steps, states[0], top_rank, kafka)
     enabled_steps = (_Suspect(step, state) for state in states for step in runs.enabled_steps(state))
     for suspect in (*futile_steps, *enabled_steps, *trace_steps[::-1]):
         if _has_harmful_effect(runs, suspect, top_rank, futile_steps, kafka):
             yield suspect
-    yield from _find_blocked_steps(runs, states, top_rank, futile_steps, kafka)
+    # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
+    deleted_actions = kafka.other.action_named.keys() - kafka.own.action_named.keys()
+    only_user_guards = futile_steps or deleted_actions
+    blocked_steps = (
+        suspect
+        for suspect in _find_nearly_enabled(runs, states, runs.clause.benign, kafka)
+        if not only_user_guards or _is_disabled_by_user(suspect, kafka)
+    )
+    yield from _select_helpful_steps(runs, blocked_steps, states[0], top_rank, kafka)
 
 
 def _is_disabled_by_user(suspect: _Suspect, kafka: Usual) -> bool:
@@ -231,13 +250,13 @@ def _has_harmful_effect(
     return _can_progress(runs, in_kafka, top_rank) and not _can_progress(runs, in_design, top_rank)
 
 
-def _find_blocked_steps(
-    runs: FaultFreeRuns, states: list[State], top_rank: int, futile_steps: Sequence[_Suspect], kafka: Usual
+def _select_helpful_steps(
+    runs: FaultFreeRuns, suspects: Iterable[_Suspect], nearest_state: State, top_rank: int, kafka: Usual
 ) -> Iterator[_Suspect]:
     """Yield the disabled steps that would lead above `top_rank` if they were enabled, the likeliest first."""
     # The cells (positions in a state) that decide each subgoal that is met, and the next subgoal.
     *cells_of_met, cells_of_missed = (
-        find_deciding_cells(subgoal.expr, states[0]) for subgoal in runs.clause.milestones[: top_rank + 1]
+        find_deciding_cells(subgoal.expr, nearest_state) for subgoal in runs.clause.milestones[: top_rank + 1]
     )
 
     def priority(suspect: _Suspect) -> tuple[int, ...]:
@@ -253,16 +272,8 @@ def _find_blocked_steps(
         if _is_disabled_by_user(suspect, kafka):  # suspicious in any state, most of all with a single false condition
             return (is_optional, 0, len(suspect.unmet), is_irrelevant, disturbed_count)
         # Kafka's own guards disable many steps rightly, so look first at the state that is nearest to recovery.
-        return (is_optional, 1, suspect.state != states[0], is_irrelevant, disturbed_count, len(suspect.unmet))
+        return (is_optional, 1, suspect.state != nearest_state, is_irrelevant, disturbed_count, len(suspect.unmet))
 
-    # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
-    deleted_actions = kafka.other.action_named.keys() - kafka.own.action_named.keys()
-    only_user_guards = futile_steps or deleted_actions
-    suspects = (
-        suspect
-        for suspect in _find_nearly_enabled(runs, states, runs.clause.benign, kafka)
-        if not only_user_guards or _is_disabled_by_user(suspect, kafka)
-    )
     # Among suspects of equal priority, prefer those after which the search reaches a higher rank soonest.
     for _, tied_suspects in groupby(sorted(suspects, key=priority), priority):
         to_try = islice(tied_suspects, _MAX_SUSPECTS_TRIED)
@@ -339,11 +350,6 @@ def _describe_obstacle(
     step, state, unmet, place = suspect
     current_values = dict(show_state(protocol, state))
     past_values = [dict(show_state(protocol, past_state)) for past_state in history]
-    cells = sorted({cell for condition in unmet for cell in find_deciding_cells(condition, state)})
-    # The lines of fault-free steps that assign a variable on which the false conditions depend.
-    assigning_lines = {
-        update.place for other_step, _ in runs.clause.benign for update in other_step.updates if update.cell in cells
-    }
 
     def last_change(path: str) -> int:
         """The step since which the variable has had its present value."""
@@ -375,14 +381,30 @@ def _describe_obstacle(
         text += f", where {listed(values[-_MAX_LISTED_VALUES:])} before the step"
     text += "."
 
-    user_lines = listed(
-        sorted(line.portable for line in assigning_lines if line and kafka.is_users(line))[:_MAX_LISTED_VALUES]
-    )
+    enabling = find_enabling_updates(protocol, [other for other, _ in runs.clause.benign], unmet, state)
+    user_lines = {update.place.portable for _, update in enabling if update.place and kafka.is_users(update.place)}
+    awaited = _find_awaited_step(runs, {other.number for other, _ in enabling}, suspect, kafka)
     remarks = ""
     if difference:
         text += f" {difference}"
-    elif user_lines:
-        remarks = f" It may be waiting for {user_lines} to run."
+    elif user_lines and not awaited:
+        remarks = f" It may be waiting for {listed(sorted(user_lines)[:_MAX_LISTED_VALUES])} to run."
     if unmet and kafka.takes(step, state):
         remarks += " The original takes this step."
+    if awaited:
+        requirement = unmet_requirement(protocol, awaited, state)
+        remarks += f" It waits for {name_step(protocol, awaited)}, which is disabled too. {requirement}."
     return text + remarks, remarks
+
+
+def _find_awaited_step(runs: FaultFreeRuns, step_numbers: Container[int], stuck: _Suspect, kafka: Usual) -> Step | None:
+    """Return the one of these steps that would end the stall, if another guard of the user's did not disable it."""
+    state = stuck.state
+    steps = [(step, is_fault_free) for step, is_fault_free in runs.clause.benign if step.number in step_numbers]
+    suspects = (
+        suspect
+        for suspect in _find_nearly_enabled(runs, [state], steps, kafka)
+        if kafka.is_users(suspect.place) and suspect.place != stuck.place
+    )
+    to_try = sorted(suspects, key=lambda suspect: len(suspect.unmet))[:_MAX_SUSPECTS_TRIED]
+    return next((suspect.step for suspect in to_try if _can_progress(runs, state, runs.rank(state), suspect)), None)

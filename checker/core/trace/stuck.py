@@ -15,6 +15,7 @@ If time passes or a call can time out, each clause has a second version that all
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Container, Iterable, Iterator
+from contextlib import suppress
 from functools import cache, lru_cache
 from heapq import heappop, heappush
 from operator import itemgetter
@@ -22,7 +23,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker.base.limits import want_time
 from tidegauge.checker.core.trace.settled import SettledStates
-from tidegauge.model.errors import UndecidedTraceError
+from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.expr import TRUE, Expr, Op, cells_read
 from tidegauge.model.language.protocol import Protocol, State, Step
@@ -196,4 +197,26 @@ def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | No
             return stall
     if undecided_error:
         raise undecided_error
+    return None
+
+
+def widen_to_all_runs(stall: Stall, recovery: Recovery, state: State) -> Stall:
+    """Return the stall without its restriction to prompt runs, if a search shows that slower runs get no further.
+
+    `stall_at` gives up that search early, since replays call it for many states. A report needs it only for the last.
+    """
+    runs = stall.runs
+    clause = next((clause for clause in recovery.clauses if clause.milestones is runs.clause.milestones), None)
+    if not (clause and runs.clause.slow_steps):
+        return stall
+    wider_stall = _search_all_runs(runs, clause, state)
+    return wider_stall if wider_stall and max(wider_stall.states.values()) == max(stall.states.values()) else stall
+
+
+@lru_cache(maxsize=4)
+def _search_all_runs(prompt_runs: FaultFreeRuns, clause: Clause, state: State) -> Stall | None:
+    runs = FaultFreeRuns(prompt_runs.protocol, clause)
+    with suppress(ModelFault, UndecidedTraceError):
+        if stuck_states := runs.find_stuck_states(state):
+            return Stall(runs, stuck_states)
     return None

@@ -28,7 +28,7 @@ from tidegauge.checker.core.trace.kafka_comparison import Usual
 from tidegauge.checker.core.trace.lasso import left_undone, refutes
 from tidegauge.checker.core.trace.last_step import holds_on_arrival
 from tidegauge.checker.core.trace.reason import Reason, reason_for, unmet_requirement
-from tidegauge.checker.core.trace.stuck import Stall, stall_at
+from tidegauge.checker.core.trace.stuck import Stall, stall_at, widen_to_all_runs
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import InternalError, SourceLocation, StaleTraceError, TidegaugeError
 from tidegauge.model.language.calls.wording import name_step
@@ -114,7 +114,9 @@ class Trace:
             return ""
         if self.loop is None:
             if stall := self._stall:
-                return never_text(stall)  # "Even if faults stop, B never rejoins the ISR."
+                assert isinstance(self.predicate, Recovery)
+                # "Even if faults stop, B never rejoins the ISR."
+                return never_text(widen_to_all_runs(stall, self.predicate, self.states[-1]))
             return self._continuation_text
         # These are sentences such as "Continuously enabled, but not fair: elect."
         untaken_sentences = left_undone(

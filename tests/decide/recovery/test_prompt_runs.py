@@ -80,6 +80,7 @@ def test_a_design_that_needs_luck_is_stuck(name):
     trace = recovery.verdict_or_raise().trace
     assert REPEATED_ACTIONS[name] in trace.ending
     assert trace._stall.runs.clause in recovery_of(trace.protocol).prompt_clauses
+    assert trace.ending.startswith(trace._stall.runs.clause.setting)
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 from command_line import schema, tidegauge
-from typed_edits import COMMITS, CRASHES, JOINS, NOTES, RAISES, SMALL, action, after, field, project, redesign
+from typed_edits import COMMITS, CRASHES, JOINS, NOTES, RAISES, SMALL, WRITES, action, after, field, project, redesign
 
 from tidegauge.checker.base.text import text_of
 from tidegauge.checker.commands.export.formats import FORMATS, ExportOptions
@@ -52,6 +52,7 @@ ASSIGNED = (
     *("replication = protocol(", f"{TERM}\n\nreplication = protocol("),
     *("    witnesses=", "    lemmas=[is_assigned],\n    witnesses="),
 )
+FAIR = 'by=Broker, fair="weak"'
 CRASH = ("lose_power(replica=B, kept=0)",)
 
 
@@ -419,6 +420,37 @@ def test_a_stall_by_two_lines_of_one_effect_names_those_lines():
     lines = ["source.epoch_start = 1", "source.positions[follower] = None"]
     (text,) = traced((NOTES, "\n    ".join(lines)), CRASH, "Recoverability").reason().missing
     assert sorted(lines_of(SimpleNamespace(heading=text))) == lines
+
+
+@pytest.mark.slow
+def test_a_stall_quotes_the_guard_of_the_action_that_would_end_it():
+    guard = "len(own.isr) == replicas"
+    edits = (
+        *field("Broker", "warming: bool"),
+        *after("own.isr = state.quorum.isr", "own.warming = True"),
+        *after(WRITES, "require(not own.warming)"),
+        *action("open_up(leader: Replica)", f"require(own.warming, {guard})", "own.warming = False", by=FAIR),
+    )
+    assert guard in " ".join(cause_of(traced(edits, CRASH, "Recoverability")).sentences)
+
+
+@pytest.mark.slow
+def test_a_stall_quotes_the_false_guard_beside_the_effect_that_led_to_it():
+    guard = "require(any(known in source.epoch_cache for known in own.epoch_cache) or not own.epoch_cache)"
+    edits = (
+        *("own.truncating = not policy.is_silent(own)", "own.truncating = True"),
+        *("    truncate(own, len(own.log) if own.truncating else policy.without_answer(own).offset)\n", ""),
+        *after("require(own.truncating)", guard),
+    )
+    cause = cause_of(traced(edits, ["elect_preferred(replica=C)"], "Recoverability"))
+    assert {f"+ {guard}", "+ own.truncating = True"} <= {*diff_of(cause)}
+
+
+@pytest.mark.slow
+def test_a_stall_that_no_slower_run_ends_is_not_blamed_on_promptness():
+    trace = traced(redesign("timeouts/waits-for-all-wrong"), ["lose_power(replica=A, kept=0)"], "Recoverability")
+    assert trace._stall.runs.clause in trace.predicate.prompt_clauses
+    assert trace.ending.partition(",")[0] in [clause.setting for clause in trace.predicate.clauses]
 
 
 @pytest.mark.slow
