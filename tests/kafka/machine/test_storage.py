@@ -75,6 +75,58 @@ def test_flushing_ahead_is_a_violation_and_blocks_crashes():
     assert get_edits(spec).fault_model().crash_blocking_states()
 
 
+@pytest.mark.parametrize(("line", "durable"), [("pass", []), ("own.flushed = len(own.log)", ["replicas.flushed"])])
+def test_a_wait_for_the_disk_needs_a_declaration_only_if_its_action_flushes(line, durable):
+    edits = (
+        *("    action,\n", "    action,\n    disk,\n"),
+        *("def checkpoint_high_watermark", "async def checkpoint_high_watermark"),
+        *after("own.checkpointed != own.high_watermark)", line, "await disk()"),
+    )
+    assert get_edits(load(edits)).fault_model().durable_variables() == durable
+
+
+def find_quoted_line(edits, declaration):
+    (place,) = {finding.place for finding in design_of(load(edits)).differences if finding.name == declaration}
+    return place.source()
+
+
+READS_PADDING = "own.first = own.log[0].epoch"
+
+
+@pytest.mark.parametrize(
+    ("lines", "culprit"),
+    [
+        (("require(own.up, len(own.log) > 0)", "own.flag = True", READS_PADDING), 2),
+        (("require(own.up, len(own.log) > 0)", "require(own.log[0].epoch == 0)", "own.flag = True"), 1),
+        (
+            (
+                "require(own.up, len(own.log) > 0)",
+                "own.flag = is_stored(own, 0) and own.log[0].epoch == 0",
+                READS_PADDING,
+            ),
+            2,
+        ),
+        (("require(own.up)", "own.flag = True", "own.log_start = 0"), 2),
+    ],
+)
+def test_a_warning_about_deleted_entries_quotes_the_line_that_uses_them(lines, culprit):
+    edits = (
+        *field("Broker", "flag: bool", "first: Epoch"),
+        *after(COMMITS, "require(own.flag or own.first == 0)"),
+        *action("note(replica: Replica)", *lines),
+    )
+    assert find_quoted_line(edits, "note:deleted-entries") == lines[culprit]
+
+
+def test_a_warning_about_a_commit_quotes_the_assignment_of_the_high_watermark():
+    raises = "own.high_watermark = len(own.log)"
+    edits = (
+        *field("Broker", "flag: bool"),
+        *action("hurry(replica: Replica)", "require(own.up)", "own.flag = True", raises),
+    )
+    assert find_quoted_line(edits, "hurry:acknowledged") == raises
+
+
 def test_a_clean_stop_without_a_flush_loses_a_record():
     spec = load(("own.flushed = len(own.log)\n    own.checkpointed", "own.checkpointed"))
     assert {"lose_power", "register_cleanly"} <= {*find_run(spec, "Durability")}

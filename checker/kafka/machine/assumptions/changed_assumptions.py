@@ -16,7 +16,7 @@ field (`path._variable`: "replicas.log.id").
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Final, cast
 
@@ -103,29 +103,36 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
         # The rules on commits watch leaders. This finds a follower that gets a record or a high watermark from nowhere.
         breaches += ((_INVENTION, *invention) for invention in provenance.find_inventions(step))
         breaches += _check_crash_effects(pair, step)
-        breaches += (*storage.check_deleted_entries(step), *storage.check_memory(step), *check_assignment(pair, step))
+        breaches += (*storage.check_memory(step), *check_assignment(pair, step))
         for rule_name, name, description, states in breaches:
             elects = rule_name == PROTECTED and name in _ELECTION_VARIABLES and step.action not in pair.base.crashes
-            variable = HOLDERS[name] if rule_name == _INVENTION else name
+            variables = [cells_by_name[variable] for variable in _list_blamed_variables(rule_name, name)]
             yield ChangedAssumption(
                 step.action,
                 ELECTION if elects else rule_name,
                 name,
                 description,
-                source_diff.blame_effect(
-                    step, original_step, _select_blamed_cells(step, original_step, cells_by_name[variable])
-                ),
+                source_diff.blame_effect(step, original_step, _select_blamed_cells(step, original_step, variables)),
                 ex.conjunction((states, is_possible)),
                 cause=ELECTING if elects else None,
                 step=step,
             )
+        for finding in storage.check_deleted_entries(step, source_diff):
+            yield finding._replace(states=ex.conjunction((finding.states, is_possible)))
         yield from _check_history_reads(pair, step, source_diff)
 
 
-def _select_blamed_cells(step: Step, original_step: Step | None, cells: set[int]) -> set[int]:
-    """Return the cells of a finding's variable. If neither step assigns any, return all that the step assigns."""
-    is_assigned = not cells.isdisjoint({*assignments_of(step), *assignments_of(original_step)})
-    return cells if is_assigned else {*assignments_of(step)}
+def _list_blamed_variables(rule_name: str, name: str) -> list[str]:
+    """Return the variables whose assignment may be to blame for a finding about `name`, the likeliest first."""
+    # A step that assigns no history can break a rule on it by raising a high watermark, or by filling a log.
+    holder = HOLDERS.get(name, name)
+    return [holder] if rule_name == _INVENTION else [name, holder]
+
+
+def _select_blamed_cells(step: Step, original_step: Step | None, variables: Iterable[set[int]]) -> set[int]:
+    """Return the cells of the first variable that either step assigns, or else all that the step assigns."""
+    assigned_cells = {*assignments_of(step), *assignments_of(original_step)}
+    return next((cells for cells in variables if cells & assigned_cells), {*assignments_of(step)})
 
 
 def _check_initial_values(pair: MachinePair, source_diff: SourceDiff) -> Iterator[ChangedAssumption]:

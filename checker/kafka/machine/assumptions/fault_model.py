@@ -249,6 +249,9 @@ class FaultModel:
     def _raised_disk_cells(self) -> list[Cell]:
         """The original's offsets on disk that an edited step may raise, and further than the original's step does."""
         pair = self._pair
+        # A crash at `await disk()` runs the first lines of a step and then `lose_power`, which are both examined here.
+        # It only adds runs, so the verdict assumes no more of the disk than it would without that line.
+        steps = [step for step in self._copy.steps if pair.is_custom(step) and pair.get_role(step) is not StepRole.TEAR]
 
         def may_be_higher(cell: Cell) -> bool:
             is_higher = ex.disjunction(
@@ -261,7 +264,7 @@ class FaultModel:
                         ),
                     )
                 )
-                for step in filter(pair.is_custom, self._copy.steps)
+                for step in steps
             )
             return is_higher is not ex.FALSE and is_possible(self._copy, is_higher)
 

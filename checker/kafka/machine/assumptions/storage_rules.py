@@ -6,6 +6,7 @@ nothing in a machine without storage.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 from functools import cached_property, partial
 from typing import Final
@@ -24,10 +25,12 @@ from tidegauge.checker.kafka.machine.comparison.relevance import (
     list_own_properties,
 )
 from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_possible
+from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker.kafka.machine.originals.description import ActionKind, Original, Role
 from tidegauge.checker.kafka.machine.originals.rules import Breach
 from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.spec.keys import DELETED_ENTRIES
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.protocol import Protocol, Step
 from tidegauge.model.language.staging.step_invariants import substitute_cells
@@ -85,21 +88,47 @@ class StorageRules:
         pair = self._pair
         return {*range(len(pair.copy.cells))} if list_own_properties(pair.copy, pair.base) else find_checked_cells(pair)
 
-    def check_deleted_entries(self, step: Step) -> Iterator[Breach]:
-        """Yield where the step would act differently if the deleted entries were blank. It may copy them as padding."""
+    def check_deleted_entries(self, step: Step, source_diff: SourceDiff) -> Iterator[ChangedAssumption]:
+        """Yield where the step would act differently if the deleted entries were blank. It may copy them as padding.
+
+        Each line has its own finding, so that the solver tells which line really uses such an entry.
+        """
         padding = self._padding
         if not padding.entries:
             return
+        # The guard can differ only if one of its conditions does, so no state is lost by dividing them among the lines.
+        guard_differs = ex.negate(padding.is_unaffected(step.enabled))
+        uses = [
+            (condition.place, False, ex.conjunction((guard_differs, ex.negate(padding.is_unaffected(condition.expr)))))
+            for condition in step.guard
+        ]
+        uses += (
+            (line, True, ex.conjunction((step.enabled, has_no_error(step), ex.negate(ex.conjunction(claims)))))
+            for line, claims in self._group_claims_by_line(step).items()
+        )
+        for line, is_effect, differs in uses:
+            if differs is not ex.FALSE:
+                place = source_diff.blame_line(step.action, [line], is_effect)
+                states = ex.conjunction((*padding.in_range, differs))
+                yield ChangedAssumption(
+                    step.action, DELETED_ENTRIES, DELETED_ENTRIES, _USES_PADDING, place, states, step=step
+                )
+
+    def _group_claims_by_line(self, step: Step) -> dict[SourceLocation | None, list[ex.Expr]]:
+        """Return for each line the conditions that no deleted entry affects the cells that it assigns."""
+        padding = self._padding
+        lines = {update.cell: update.place for update in step.updates}
+        starts = self._pair.list_cells(Role.LOG_START)
+        start_line = next((lines[start.number] for start in starts if start.number in lines), None)
         cells = self._pair.copy.cells
         afterwards = partial(substitute_cells, values=assignments_of(step))
-        claims = []
+        claims = defaultdict(list)
         # Entries that the step leaves alone count too, since a lower log start would bring them back.
         for number in sorted((assignments_of(step).keys() & self._tested_cells) | padding.entries.keys()):
             excuses = map(afterwards, padding.entries.get(number, ()))
-            claims.append(ex.disjunction((padding.is_unaffected(value_after(step, cells[number])), *excuses)))
-        differs = ex.conjunction((step.enabled, has_no_error(step), ex.negate(ex.conjunction(claims))))
-        differs = ex.disjunction((differs, ex.negate(padding.is_unaffected(step.enabled))))
-        yield DELETED_ENTRIES, DELETED_ENTRIES, _USES_PADDING, ex.conjunction((*padding.in_range, differs))
+            is_unaffected = padding.is_unaffected(value_after(step, cells[number]))
+            claims[lines.get(number, start_line)].append(ex.disjunction((is_unaffected, *excuses)))
+        return claims
 
     def check_memory(self, step: Step) -> Iterator[Breach]:
         """Yield where the step takes a broker down, but keeps a variable that the original's clean stop resets."""
