@@ -84,8 +84,14 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryGroup | None = None)
     """Run `BOUNDED` under the method that fits. Raises `UsageError` for options that do not go together."""
     method = choose_bounded_method(check)
     options = _adapt_options_to_liveness(check.protocol, check.options)
-    check = replace(check, options=replace(options, method=method), recovery=recovery, stops_at_model_error=True)
-    # Print each verdict as soon as it is known, except in a complete search, which has none before its end.
+    check = replace(
+        check,
+        options=replace(options, method=method),
+        recovery=recovery,
+        stops_at_model_error=True,
+        announces_during_search=True,
+    )
+    # Print each verdict as soon as it is known, except in a complete search, which has no verdict before its end.
     if method != SEARCH:
         titles = [*STAGE_TITLES]
         if not check.protocol.invariants:  # there is nothing to prove, as under `--reach`

@@ -13,6 +13,7 @@ from typed_edits import JOINS, WRITES, project
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
+from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.checks.announcer import Announcer
 from tidegauge.checker.decide.checks.bounded import BoundedCheck
@@ -33,6 +34,29 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 #: A shipped run refutes this edit, also with min ISR 3.
 LOSES = "len(own.log) if own.truncating else", "own.high_watermark if own.truncating else"
 
+COUNTER = """
+from typing import Annotated
+from tidegauge.model.plain import Range, Struct, action, invariant, protocol, require
+
+class State(Struct):
+    count: Annotated[int, Range(0, 7)]
+
+@action
+def count(state: State) -> None:
+    require(state.count < 6)
+    state.count += 1
+
+@invariant
+def stays_at_zero(state: State) -> bool:
+    return state.count == 0
+
+@invariant
+def stays_below_seven(state: State) -> bool:
+    return state.count < 7
+
+counter = protocol("counter", variables=State, actions=[count], invariants=[stays_at_zero, stays_below_seven])
+"""
+
 
 def said(errors):
     """Each line's result, without its bounds, and what it leaves open."""
@@ -49,6 +73,15 @@ def test_a_result_is_said_once_and_not_under_quiet():
 
 def test_a_complete_search_has_only_its_report():
     assert said(tidegauge(*VIOLATES).err) == []
+
+
+def test_a_large_search_says_a_violation_once_while_it_goes_on(monkeypatch):
+    monkeypatch.setattr(breadth_first, "WORTH_REPORTING", 1)
+    Path("counter.py").write_text(COUNTER, encoding="utf-8")
+    ended = tidegauge("check", "counter.py", "--workers=1")
+    ((result, _),) = said(ended.err)
+    assert "StaysAtZero" in result
+    assert ended.code == 1
 
 
 def test_a_terminal_has_a_row_for_each_property():

@@ -53,6 +53,8 @@ if TYPE_CHECKING:  # z3 and llvmlite are loaded when they are needed, not when t
     from tidegauge.checker.core.search.explore.disk.columns import Storage
 
 Certificate: TypeAlias = "SymmetryCertificate | ReductionCertificate"
+#: Gets the names of the invariants that a large search has found violated so far. Their traces are not yet replayed.
+ViolationListener: TypeAlias = Callable[[Sequence[str]], None]
 
 SHARE_OF_PROOF: Final = 0.5
 """The proof's share of the remaining time: without symmetry the search is longer, but still possible."""
@@ -184,6 +186,7 @@ class Prepared:
         enough: int = 0,
         storage: Storage | None = None,
         cluster: Callable[[], Cluster] | None = None,
+        on_violated: ViolationListener | None = None,
     ) -> Search:
         """Search from `initial`, by default all initial states, as far as the limits in `options` allow.
 
@@ -202,6 +205,11 @@ class Prepared:
             storage = Storage(options.scratch)
         if initial is None:
             initial = self.protocol.initial
+
+        def report_violations(met_mask: int) -> None:
+            if on_violated:
+                on_violated([name for bit, name in enumerate(self.protocol.invariant_names) if met_mask >> bit & 1])
+
         exploration = explore(
             self.functions,
             [self.packing.pack(state) for state in initial],
@@ -216,6 +224,7 @@ class Prepared:
             storage=storage,
             cluster=cluster,
             _warn=partial(warn_cannot_hold, observer),
+            _on_met=report_violations,
         )
         return Search(self.protocol, self.packing, exploration, representative_of(self.native))
 
@@ -284,6 +293,7 @@ def searched(
     clock: Clock,
     cluster: ClusterProxy | None = None,
     ends: Ends | None = None,
+    on_violated: ViolationListener | None = None,
 ) -> Search:
     """Compile the protocol and search it, on this host or on a Ray cluster.
 
@@ -304,7 +314,13 @@ def searched(
             names = (*protocol.invariant_names, *protocol.witness_names)
             enough = sum(1 << bit for bit, name in enumerate(names) if name in options._until)
         return prepared.search(
-            options, clock.observer, stop_mask=stop_mask, enough=enough, storage=storage, cluster=wait_for_members
+            options,
+            clock.observer,
+            stop_mask=stop_mask,
+            enough=enough,
+            storage=storage,
+            cluster=wait_for_members,
+            on_violated=on_violated,
         )
 
 

@@ -101,6 +101,8 @@ class BoundedCheck(Group):
     has_chosen_bounds: bool = field(default=False, kw_only=True)
     #: Whether a sampled model error ends `quick`. Other checks go on, since their callers may tolerate the error.
     stops_at_model_error: bool = field(default=False, kw_only=True)
+    #: Whether a long search tells a waiting user of a violation as soon as it meets one. False for a side check.
+    announces_during_search: bool = field(default=False, kw_only=True)
     #: The notes on how the same model was proved at other bounds.
     earlier_notes: Account | None = field(default=None, kw_only=True)
     #: Notes for the report, such as why a proof failed. Methods add them with `update_notes`.

@@ -22,19 +22,20 @@ search that yields those must raise `LimitReached` after Ctrl-C or the time limi
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from math import inf
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.base.limits import LimitReached
+from tidegauge.checker.base.notes import Provisional, report_interim_result
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.group import Group
 from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import ActionsTaken, Evidence, Exhausted, Reached, best_trace
 from tidegauge.checker.core.result.outcome import Outcome, unfinished
-from tidegauge.checker.core.search.exhaustive import Search, by_action, gathered, symmetry_report
+from tidegauge.checker.core.search.exhaustive import Search, ViolationListener, by_action, gathered, symmetry_report
 from tidegauge.checker.core.search.explore.origin.spec_origin import origin_of
 from tidegauge.checker.core.search.reduced.probe import interruption_of
 from tidegauge.checker.core.search.reduced.search import CutShort, best_search, may_reduce
@@ -45,6 +46,7 @@ from tidegauge.checker.decide.methods.search_statistics import (
     describe_symmetry,
     summarise_search,
 )
+from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.model.language.protocol import Protocol
@@ -209,7 +211,7 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
         # Fairness is about particular replicas, which symmetry reduction would confuse.
         symmetry_proof = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
         try:
-            search = _run_search(cluster, protocol, symmetry_proof, options, clock, check.spec)
+            search = _run_search(cluster, protocol, symmetry_proof, options, clock, check.spec, _make_listener(check))
         except CutShort as limit:  # the traces that were found before the limit still count
             check.limit = limit
             summary = Counted(check.scope, goals=(), statistics=unfinished((), limit.stopped), is_final=True)
@@ -233,6 +235,21 @@ def _search_and_collect(check: BoundedCheck, protocol: Protocol, options: Option
             return summary, [*evidence, *_extract_evidence(search, scope)]
 
 
+def _make_listener(check: BoundedCheck) -> ViolationListener | None:
+    """Return a function that tells a waiting user of each new violation, since a search yields none before its end."""
+    if not (check.announces_during_search and current_results().announcer):
+        return None
+    known_names = {*names_of(check.violated_invariants)}
+
+    def announce_violations(names: Sequence[str]) -> None:
+        for name in (name for name in names if name not in known_names):
+            known_names.add(name)
+            text = f"So far: the search has found a violation of {name}. Still open: the rest of the search."
+            report_interim_result(check.clock.observer, Provisional(text))
+
+    return announce_violations
+
+
 def _extract_evidence(search: Search, scope: Scope) -> Iterator[Evidence]:
     """Yield what a search shows about each invariant and witness, and which actions it took.
 
@@ -254,6 +271,7 @@ def _run_search(
     options: Options,
     clock: Clock,
     spec: Spec | None,
+    on_violated: ViolationListener | None,
 ) -> Search:
     """Run the kind of search that fits the spec.
 
@@ -272,7 +290,7 @@ def _run_search(
         expected_states = spec.counts.orbits if group_order > 1 else spec.counts.distinct
     if expected_states is not None:
         clock.observer.expecting(expected_states)
-    search = best_search(protocol, symmetry, options, clock, cluster)
+    search = best_search(protocol, symmetry, options, clock, cluster, on_violated)
     if search.exploration.complete:
         cache.store(STATE_COUNT_KIND, key, str(search.exploration.distinct).encode())
     return search

@@ -46,6 +46,9 @@ WORTH_SHARING: Final = 2**17
 WORTH_SENDING: Final = 2**20
 """The number of states from which a cluster pays off."""
 
+WORTH_REPORTING: Final = 2**19
+"""The number of states from which a search may take so long that what it has found is reported before its end."""
+
 SLICE_SECONDS: Final = 0.1
 FIRST_SLICE: Final = 1024  # states
 PROGRESS_SECONDS: Final = 0.1
@@ -143,6 +146,7 @@ def explore(
     storage: Storage | None = None,
     cluster: Callable[[], Cluster] | None = None,
     _warn: Callable[[str], None] = lambda _: None,
+    _on_met: Callable[[int], None] | None = None,
 ) -> Exploration:
     """Find every state that is reachable from these packed initial states, unless something ends the search first.
 
@@ -156,8 +160,9 @@ def explore(
     storage       on a disk, it takes what it can, and lets the search continue when memory is full
     cluster       gathers the members that share the search, once they are needed
     _warn         reports that the cluster has lost a member
+    _on_met       gets the mask of the predicates that are met so far, before each level of a large search
 
-    The last five do not change what is found. Raise `ValueError` if `max_states` or the number of predicates is out of
+    The last six do not change what is found. Raise `ValueError` if `max_states` or the number of predicates is out of
     range, and `UsageError` if the storage cannot be written to.
     """
     if storage is not None:
@@ -178,7 +183,7 @@ def explore(
     # Created in the call below, since a variable here would keep it alive after a larger store has replaced it.
     make_store = partial(VisitedStore, functions, predicates, max_states, cache)
     switch_at = WORTH_SENDING if cluster else _choose_sharing_threshold(storage)
-    reporter = _ProgressReporter(progress)
+    reporter = _ProgressReporter(progress, _on_met)
     is_interrupted = interrupted or (lambda: False)
     # A protocol's machine code starts unoptimised, and its optimiser replaces it once the search is long enough.
     optimiser = None if cluster else optimiser_of(functions.code)  # a cluster's hosts compile their own code
@@ -219,8 +224,9 @@ def _create_sharded_store(*arguments: Any, storage: Storage | None, **settings: 
 class _ProgressReporter:
     """Times a search, and reports its progress."""
 
-    def __init__(self, progress: Callable[[Progress], None] | None) -> None:
+    def __init__(self, progress: Callable[[Progress], None] | None, on_met: Callable[[int], None] | None) -> None:
         self._progress = progress
+        self._on_met = on_met
         self.restored_states = 0  # from a checkpoint
         self.start()
 
@@ -235,6 +241,10 @@ class _ProgressReporter:
     def elapsed(self) -> float:
         """Seconds since the search began."""
         return time.perf_counter() - self._start_time
+
+    def report_met_predicates(self, store: Store) -> None:
+        if self._on_met and len(store) >= WORTH_REPORTING:
+            self._on_met(store.seen)
 
     def report(self, store: Store, levels: Sequence[int], memory_limit: int | None) -> None:
         """Report progress, if there is a listener and a report is due.
@@ -369,6 +379,7 @@ class _Search:
 
     def _expand_level(self) -> Stopped | None:
         """Expand the current level, slice by slice. Return what has stopped the search, if anything."""
+        self._reporter.report_met_predicates(self._store)
         end = len(self._store)
         if self._limits.depth is not None and len(self._level_starts) >= self._limits.depth:
             self._close_at_depth_limit()

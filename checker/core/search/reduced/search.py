@@ -22,7 +22,7 @@ from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.certificate import SymmetryCertificate
 from tidegauge.checker.core.prove.reductions.stage import Reduced
 from tidegauge.checker.core.result.exercise import was_begun_as
-from tidegauge.checker.core.search.exhaustive import Ends, Search, confirmed, searched, states_folder
+from tidegauge.checker.core.search.exhaustive import Ends, Search, ViolationListener, confirmed, searched, states_folder
 from tidegauge.checker.core.search.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.core.search.reduced.resumed import reduced_as_begun
 from tidegauge.checker.core.trace import Trace
@@ -80,14 +80,16 @@ def best_search(
     options: Options,
     clock: Clock,
     cluster: ClusterProxy | None,
+    on_violated: ViolationListener | None = None,
 ) -> Search:
     """Search with reductions if the protocol has more than `options.reduce_above` states, and otherwise without.
 
-    Raise `CutShort` if a limit or Ctrl-C comes before the main search can begin.
+    Only a search without reductions calls `on_violated`. Raise `CutShort` if a limit or Ctrl-C comes before the main
+    search can begin.
     """
 
     def search_unreduced() -> Search:
-        return searched(protocol, symmetry, options, clock, cluster)
+        return searched(protocol, symmetry, options, clock, cluster, on_violated=on_violated)
 
     if not may_reduce(protocol, options) or _do_options_rule_out_reductions(protocol, options):
         return search_unreduced()
