@@ -51,6 +51,11 @@ def report_partial_outcome(observer: object, outcome: object) -> None:
     getattr(observer, "_decided", lambda _: None)(outcome)
 
 
+def report_announced_verdict(observer: object, verdict: object) -> None:
+    """Report a verdict that the user is about to see, which must not be lost if this process is stopped early."""
+    getattr(observer, "_announced", lambda _: None)(verdict)
+
+
 @dataclass(frozen=True, slots=True)
 class Note:
     """A message that a worker sends ahead of its task's result: a text to show, or else a `partial` result.

@@ -37,6 +37,7 @@ from tidegauge.checker.base.stopping import Interruption
 from tidegauge.checker.base.text import describe_work_done
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
+from tidegauge.checker.commands.suite.interim_outcome import InterimOutcome
 from tidegauge.checker.commands.suite.judgement import counted, leave_undecided, require_expectations
 from tidegauge.checker.commands.suite.proofs import judge_proof, unproved
 from tidegauge.checker.commands.suite.result_cache import (
@@ -357,9 +358,18 @@ class _Relay(Stoppable):
     def __init__(self, spec: Spec) -> None:
         super().__init__()
         self._spec = spec
+        self._interim = InterimOutcome(spec.invariants)
 
     def _decided(self, outcome: Outcome) -> None:
-        send_note("", prepare_to_store(self._spec, outcome))
+        self._interim.record_outcome(outcome)
+        self._send_interim_outcome()
+
+    def _announced(self, verdict: InvariantOutcome) -> None:
+        if self._interim.record_announcement(verdict):
+            self._send_interim_outcome()
+
+    def _send_interim_outcome(self) -> None:
+        send_note("", prepare_to_store(self._spec, self._interim.build_outcome()))
 
     def phase(self, name: str) -> None:
         super().phase(name)

@@ -8,7 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from tidegauge.checker.base.notes import Provisional, report_interim_result, report_property_statuses
+from tidegauge.checker.base.notes import (
+    Provisional,
+    report_announced_verdict,
+    report_interim_result,
+    report_property_statuses,
+)
 from tidegauge.checker.base.text import agreeing, listed
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.meaning import is_for_all_sizes, scope_text
@@ -35,6 +40,7 @@ class Announcer:
             if prop.verdict is not Verdict.INCONCLUSIVE and (prop.name, description) not in self._already_reported:
                 self._already_reported.add((prop.name, description))
                 self._latest_verdicts[prop.name] = prop
+                report_announced_verdict(self._observer, prop)
                 names_by_result.setdefault(description, []).append(prop.name)
                 # The status leaves out the details in parentheses.
                 report_property_statuses(self._observer, {prop.name: description.partition(" (")[0]})
