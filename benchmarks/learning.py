@@ -92,10 +92,10 @@ def staged(problem: str) -> tuple[Protocol, tuple[Predicate, ...]]:
         spec = load_spec(path).changed(bounds, {name: settings[name] for name in settings if name not in bounds})
         protocol = spec.full_protocol()
         kept = tuple(lambda each=each: each for each in protocol.lemmas if {each.name, "all"}.isdisjoint(without))
-        spare = tuple if any(without) else protocol._spare_lemmas
-        return replace(protocol, lemma_sources=kept, _spare_lemmas=spare), protocol.selecting(
-            spec.invariants
-        ).invariants
+        spare = tuple if any(without) else protocol._further_lemmas.spare
+        return replace(
+            protocol, lemma_sources=kept, _further_lemmas=replace(protocol._further_lemmas, spare=spare)
+        ), protocol.selecting(spec.invariants).invariants
 
 
 def is_proved(certificate: InductionCertificate, goals: tuple[Predicate, ...]) -> bool:

@@ -1,7 +1,7 @@
 """Lays out a trace as a diagram of messages between participants, which the exporters of pictures and graphs draw.
 
 A trace has only states and steps, so the arrows must be reconstructed. Kafka's model has no queues, but can list the
-messages in flight in a state (`protocol._in_flight`). Suppose that a fetch from B to A is first listed after step 3,
+messages in flight in a state (`in_flight`). Suppose that a fetch from B to A is first listed after step 3,
 and is gone after step 6. That gives one `Flight`, sent at 3 and ended at 6. It was received if step 6 is its delivery,
 and lost otherwise. It is marked late if another message from B to A overtook it.
 
@@ -79,7 +79,7 @@ def diagram_of(
     Participants stand in the order of their lanes (their rows in the picture of a state).
     """
     flights, rows = follow(trace)
-    if needs_messages and not flights and trace.protocol._in_flight is None:
+    if needs_messages and not flights and trace.protocol._presentation.in_flight is None:
         return None
     mentioned_names = [name for flight in flights for name in _channel(flight.message)]
     mentioned_names += [name for row in rows for event in row if isinstance(event, Note) for name in event.over]
@@ -177,7 +177,7 @@ def _deliver_and_list(trace: Trace, number: int, in_flight: dict[Flight, InFligh
     callbacks.answer(
         "following the messages", _end_flights, form=callbacks.anything, snapshots=(), parameters=arguments
     )
-    list_messages = trace.protocol._in_flight or (lambda _: ())
+    list_messages = trace.protocol._presentation.in_flight or (lambda _: ())
     state = snapshot(trace.protocol, trace.states[number])
     return callbacks.answer("listing the messages", list_messages, form=list, snapshots=(state,))
 

@@ -291,7 +291,7 @@ def lost_records(timeline: Timeline, trace: Trace | None = None) -> list[RecordH
     """The histories of the committed records that the violation concerns and that some log lacks at the end. They
     come from the states of the `trace` if its protocol says where records are, else from the lanes."""
     records = sorted(followed(timeline))
-    if trace is not None and trace.protocol._records:
+    if trace is not None and trace.protocol._presentation.records:
         histories = [read_record_history(trace, record) for record in records]
     else:
         states = [[drawn.lane for drawn in frame.lanes] for frame in timeline.frames]

@@ -69,7 +69,9 @@ def read_record_history(trace: Trace, record: str) -> RecordHistory | None:
     """The history of `record`, named as in the lanes, from the states of a protocol that says where its records are."""
     # For each record, by its name without the epoch, the protocol gives conditions on a state: that the record is
     # acknowledged, that it is committed, and for each replica that it stores the record or is down.
-    record_conditions = trace.protocol._records().get(record.split()[0]) if trace.protocol._records else None
+    record_conditions = (
+        trace.protocol._presentation.records().get(record.split()[0]) if trace.protocol._presentation.records else None
+    )
     if record_conditions is None:
         return None
     conditions = {"acknowledged": record_conditions.acknowledged, "committed": record_conditions.committed}

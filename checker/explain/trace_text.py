@@ -143,8 +143,12 @@ def _abridge_steps(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str
     network_variables = networks(trace.protocol.variables)
     # A failed attempt to recover may end with an extra frame, "Stuck: … is disabled.", for which `step` is None.
     for frame, step in zip_longest(timeline.frames[1:], trace._with_recovery_attempt.steps):
-        if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
-            # A step is put into words by its action's `describe`, or by `_edited_step` in an edited copy of Kafka's
+        if (
+            step
+            and trace.protocol.action_named[step.action].describe is None
+            and not trace.protocol._presentation.edited_step
+        ):
+            # A step is put into words by its action's `describe`, or by `edited_step` in an edited copy of Kafka's
             # model. This step has neither, so list what it changes, except for messages, which its text names anyway.
             changes = [
                 f"{change.path}={change.after}"

@@ -93,8 +93,13 @@ def _add_step(protocol: Protocol, key: _StepKey, transitions: Sequence[_Transiti
     number = protocol.step_numbers.get(key, len(protocol.steps))
     step = Step(number, name, arguments, (Condition(ex.disjunction(guards), None),), tuple(updates))
     steps = (*protocol.steps[:number], step, *protocol.steps[number + 1 :])
-    # `_cut_step` would describe the step by today's rules.
-    return replace(protocol, actions=tuple(actions.values()), steps=steps, _cut_step=None)
+    # `cut_step` would describe the step by today's rules.
+    return replace(
+        protocol,
+        actions=tuple(actions.values()),
+        steps=steps,
+        _presentation=replace(protocol._presentation, cut_step=None),
+    )
 
 
 def _get_value(cell: Cell, state: State) -> ex.Expr:

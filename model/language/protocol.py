@@ -90,6 +90,46 @@ NO_DEADLOCK = "NoDeadlock"
 
 
 @dataclass(frozen=True)
+class Presentation:
+    """What reports and pictures know of a protocol beside its formulas."""
+
+    #: A description of each variable, for `tidegauge show`.
+    meanings: Mapping[str, str] = field(default_factory=dict)
+    #: By the name of a shipped invariant, its parts in words, with a `{field}` for each quantified variable. A report
+    #: takes the first whose fields are all bound in the false part, in place of source that the user has never seen.
+    invariant_parts: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    #: For each Kafka record, by name, stages the conditions that say where it is stored.
+    records: Callable[[], Mapping[str, Whereabouts]] | None = None
+    #: For pictures: lists the messages that are in flight in a state.
+    in_flight: Network | None = None
+    #: Compares a step of a user's edited model with the original's step. Given the states before and after, it returns
+    #: who acts, the state that the original would reach, and the difference in words.
+    edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = None
+    #: Given a step and the states before and after, describes how a lost message has cut it, if one has.
+    cut_step: Callable[[Step, State, State], CutStep | None] | None = None
+    #: What pictures call the participants that the values of a domain stand for, if not by those values.
+    participant_names: Mapping[Domain, Sequence[str]] = field(default_factory=dict)
+    #: The variables that the user's file lacks. Traces store them, and reports leave them out.
+    hidden: tuple[str, ...] = ()
+    #: Words to print for values whose stored names would mislead, by domain and name.
+    shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class FurtherLemmas:
+    """What a prover may try in place of a protocol's lemmas, or beside them."""
+
+    #: For an invariant, a subset of `lemma_sources` that usually proves it faster than all lemmas would.
+    subsets: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(default_factory=dict)
+    #: Stages alternative versions of the lemmas, which induction tries once a lemma has failed.
+    variants: Callable[[], Sequence[Predicate]] = tuple
+    #: Stages the weaker form of each lemma that has one, by the name of that lemma.
+    weaker: Callable[[], Mapping[str, Predicate]] = dict
+    #: Stages lemmas that few proofs need, and that would slow the others. Lemma inference starts from them.
+    spare: Callable[[], Sequence[Predicate]] = tuple
+
+
+@dataclass(frozen=True)
 class Protocol:
     """A staged protocol. Make one with `staging.protocol`. `check()` may be called at any time.
 
@@ -112,14 +152,7 @@ class Protocol:
 
     # For provers. Each lemma is given as a function that stages it on demand.
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
-    #: For an invariant, a subset of `lemma_sources` that usually proves it faster than all lemmas would.
-    _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
-        default_factory=dict, compare=False, repr=False, kw_only=True
-    )
-    #: Stages alternative versions of the lemmas, which induction tries once a lemma has failed.
-    _lemma_variants: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
-    #: Stages the weaker form of each lemma that has one, by the name of that lemma.
-    _weaker_lemmas: Callable[[], Mapping[str, Predicate]] = field(default=dict, compare=False, repr=False, kw_only=True)
+    _further_lemmas: FurtherLemmas = field(default_factory=FurtherLemmas, compare=False, repr=False, kw_only=True)
     #: Kafka's lemmas are written with named helper functions. These are the user's replacements for some, by name.
     _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: The checker's spec that has built this very object, if any. A changed copy has none.
@@ -128,8 +161,6 @@ class Protocol:
     _as_given: tuple[Sequence[Any], Mapping[str, object]] = field(
         default=((), {}), compare=False, repr=False, kw_only=True
     )
-    #: Stages lemmas that few proofs need, and that would slow the others. Lemma inference starts from them.
-    _spare_lemmas: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
 
     # For adding properties later.
     #: What `staging.adding` offers to a new property's keyword-only parameters, such as Kafka's selected features.
@@ -150,34 +181,9 @@ class Protocol:
     rewrites: tuple[Step, ...] = ()
 
     # For reports and pictures.
-    #: A description of each variable, for `tidegauge show`.
-    _meanings: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
-    #: By the name of a shipped invariant, its parts in words, with a `{field}` for each quantified variable. A report
-    #: takes the first whose fields are all bound in the false part, in place of source that the user has never seen.
-    _invariant_parts: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    _presentation: Presentation = field(default_factory=Presentation, compare=False, repr=False, kw_only=True)
     #: Every action and property by name, with a function that stages it again, so that a tool can watch its code run.
     _stagers: Mapping[str, Callable[[], object]] = field(default_factory=dict, compare=False, repr=False)
-    #: For each Kafka record, by name, stages the conditions that say where it is stored.
-    _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
-    #: For pictures: lists the messages that are in flight in a state.
-    _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: Compares a step of a user's edited model with the original's step. Given the states before and after, it returns
-    #: who acts, the state that the original would reach, and the difference in words.
-    _edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = field(
-        default=None, compare=False, repr=False, kw_only=True
-    )
-    #: Given a step and the states before and after, describes how a lost message has cut it, if one has.
-    _cut_step: Callable[[Step, State, State], CutStep | None] | None = field(
-        default=None, compare=False, repr=False, kw_only=True
-    )
-    #: What pictures call the participants that the values of a domain stand for, if not by those values.
-    _participant_names: Mapping[Domain, Sequence[str]] = field(
-        default_factory=dict, compare=False, repr=False, kw_only=True
-    )
-    #: The variables that the user's file lacks. Traces store them, and reports leave them out.
-    _hidden: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: Words to print for values whose stored names would mislead, by domain and name.
-    _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: For a stored trace or checkpoint, each feature of Kafka's messages that custom code switched off, and why.
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Warnings about the user's lines, kept for the gate and so that a cached result can repeat them.

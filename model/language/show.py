@@ -190,8 +190,8 @@ def _list_state_rows(protocol: Protocol, state: State, only_declared: bool) -> I
     """Yield a path and a text for each scalar, set, sequence and kind of message in a state."""
 
     def format_scalar(scalar: Scalar, code: int) -> str:
-        # `_shown_as` has better words for values whose stored names would mislead.
-        return protocol._shown_as.get((scalar, scalar.show(code)), scalar.show(code))
+        # `shown_as` has better words for values whose stored names would mislead.
+        return protocol._presentation.shown_as.get((scalar, scalar.show(code)), scalar.show(code))
 
     codes = iter(state)
     for name, domain in protocol.variables.items():
@@ -200,7 +200,7 @@ def _list_state_rows(protocol: Protocol, state: State, only_declared: bool) -> I
         if only_declared and isinstance(domain, Messages) and any(kind.call for kind in domain._kinds.values()):
             calls = (message for message in Counter(count_messages(protocol, state)).elements() if message.kind.call)
             rows = [(name, join_messages([describe_call_message(protocol, message) for message in calls]))]
-        if not (only_declared and name in protocol._hidden):
+        if not (only_declared and name in protocol._presentation.hidden):
             yield from rows
 
 
@@ -273,7 +273,7 @@ def _format_messages(messages: list[Letter]) -> str:
 
 def _find_edit(protocol: Protocol, step: Step, before: State, after: State) -> _Edit | None:
     """Return None unless the user has edited this step's action without giving it a `describe` of their own."""
-    comparison = protocol._edited_step(step, before, after) if protocol._edited_step else None
+    comparison = protocol._presentation.edited_step(step, before, after) if protocol._presentation.edited_step else None
     return _Edit(*comparison) if comparison else None
 
 
@@ -283,7 +283,7 @@ def _describe_action(protocol: Protocol, step: Step, before: State, after: State
     An edited action inherits the original's `describe`, which may no longer be true. So that callback is used only if
     the step has the original's effect, and the edit's remarks follow.
     """
-    if protocol._cut_step and (cut := protocol._cut_step(step, before, after)):
+    if protocol._presentation.cut_step and (cut := protocol._presentation.cut_step(step, before, after)):
         return cut.sentence, ""
     action = protocol.action_named[step.action]
     edit = _find_edit(protocol, step, before, after)
@@ -344,7 +344,7 @@ def _run_callback(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """Return a step's arrows and notes in a sequence diagram. The default is its sentence, over its actor."""
-    if protocol._cut_step and (cut := protocol._cut_step(step, before, after)):
+    if protocol._presentation.cut_step and (cut := protocol._presentation.cut_step(step, before, after)):
         return cut.drawing
     action = protocol.action_named[step.action]
     messages = traffic(protocol, step, before, after)

@@ -312,6 +312,8 @@ def test_a_shortcut_spares_the_other_lemmas_only_if_it_is_enough(few):
     made = tiny(NOT_INDUCTIVE + "lemma low: (s.n < 9) & ~s.x\nlemma other: s.n < 3")
     staged = set()
     sources = tuple(lambda each=each: staged.add(each.name) or each for each in made.lemmas)
-    made = replace(made, lemma_sources=sources, _shortcuts={"Safe": sources[few]})
+    made = replace(
+        made, lemma_sources=sources, _further_lemmas=replace(made._further_lemmas, subsets={"Safe": sources[few]})
+    )
     assert results(check_protocol(made, AUTO)) == {"Safe": "proof"}
     assert staged == ({"Low"} if few.start == 0 else {"Low", "Other"})

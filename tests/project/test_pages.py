@@ -19,6 +19,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.spec.show.variables import list_variables
+from tidegauge.model.language.protocol import Presentation
 from tidegauge.model.study.protocol import assemble
 
 DOCS: Final = ROOT / "docs"
@@ -134,5 +135,5 @@ def leads_somewhere(path: Path, target: str) -> bool:
 def test_every_shipped_variable_has_a_meaning_for_show() -> None:
     for _, variant in doc_tables.variants():
         model = assemble(variant, doc_tables.SMALLEST)  # staging would take far longer
-        found = list_variables(SimpleNamespace(variables=model.state(), _meanings=model._meanings))
+        found = list_variables(SimpleNamespace(variables=model.state(), _presentation=Presentation(model._meanings)))
         assert [each.path for each in found if not each.meaning] == []

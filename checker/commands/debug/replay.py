@@ -45,7 +45,9 @@ class _UndoneShortcutError(UsageError):
     def __init__(self, trace: Trace, number: int) -> None:
         protocol = trace.protocol
         step = trace.steps[number - 1]
-        cut = protocol._cut_step and protocol._cut_step(step, *trace.states[number - 1 : number + 1])
+        cut = protocol._presentation.cut_step and protocol._presentation.cut_step(
+            step, *trace.states[number - 1 : number + 1]
+        )
         super().__init__(
             f"in step {number}, the run leaves your design's own steps here",
             where=(cut and cut.place) or protocol.action_named[step.action].place,

@@ -91,7 +91,7 @@ def certificates(
     with clock.phase("proving invariants"):
         unproved_candidates = [candidate for name, candidate in candidates.items() if name not in first_round.names]
         if first_round.dropped:  # a variant may hold in a dropped lemma's place
-            second_round = prove([*unproved_candidates, *protocol._lemma_variants()], given=first_round)
+            second_round = prove([*unproved_candidates, *protocol._further_lemmas.variants()], given=first_round)
         else:
             # Try the goals alone first. Few steps affect them, and each false extra candidate restarts Houdini.
             second_round = prove(unproved_goals, given=first_round)
@@ -107,14 +107,14 @@ def list_unproved_lemmas(protocol: Protocol, certificate: InductionCertificate) 
     Mostly the two forms are equivalent, given the simple lemmas that are proved. The weaker form is then left out.
     """
     lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-    if not (lemmas and protocol._weaker_lemmas()):
+    if not (lemmas and protocol._further_lemmas.weaker()):
         return lemmas
     state = arbitrary(protocol.cells)
     with SatSolver(state) as solver:
         solver.assume(state.holds(certificate.invariant))
         weaker_lemmas = []
         for lemma in lemmas:
-            weaker_lemma = protocol._weaker_lemmas().get(lemma._declared_name)
+            weaker_lemma = protocol._further_lemmas.weaker().get(lemma._declared_name)
             if weaker_lemma is None or not lemma._is_built_in or weaker_lemma.name in certificate.names:
                 continue
             if solver.prove_each(state.holds(lemma.expr), [state.holds(weaker_lemma.expr)]) != Proved():

@@ -119,7 +119,7 @@ def futile_text(stall: Stall) -> str:
     protocol = stall.runs.protocol
     step, state, *_ = futile_steps[0]
     # An edited step is only named, since the trace's cause says more about it.
-    text = name_step(protocol, step) if protocol._edited_step else sentence(protocol, step, state, state)
+    text = name_step(protocol, step) if protocol._presentation.edited_step else sentence(protocol, step, state, state)
     return f" Changes nothing: {text.rstrip('.')}."
 
 

@@ -104,7 +104,7 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
     reason = _explain_formula(protocol, predicate.formula, predicate.place, state)
     if predicate.name == NO_DEADLOCK:
         return replace(reason, missing=tuple(_explain_deadlock(protocol, state)))
-    for template in protocol._invariant_parts.get(predicate.name, ()):
+    for template in protocol._presentation.invariant_parts.get(predicate.name, ()):
         with suppress(KeyError):  # the template is about a part with other variables
             words = template.format_map({binding.name: binding.shown for binding in reason.bindings})
             return replace(reason, condition=words, comparison=quote_false_condition(words, reason))

@@ -167,9 +167,9 @@ class RecoveryCheck(Group):
                 return prove((), given=auxiliary_proof)  # that has tried every lemma, so only symmetry is left to show
             certificate = retry_with_weaker_lemmas(protocol, prove(protocol.lemmas), prove)
             dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
-            if dropped_lemmas and protocol._lemma_variants():
+            if dropped_lemmas and protocol._further_lemmas.variants():
                 # With a variant to rely on, a dropped lemma may be provable after all.
-                return prove([*dropped_lemmas, *protocol._lemma_variants()], given=certificate)
+                return prove([*dropped_lemmas, *protocol._further_lemmas.variants()], given=certificate)
             return certificate
 
     def _prove_with_auxiliaries(self) -> InductionCertificate | None:

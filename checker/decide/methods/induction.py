@@ -127,7 +127,7 @@ def prove_by_induction(check: BoundedCheck, max_rounds: int | None = None) -> It
     if not _can_leave_initial_state(full_protocol):
         return
     # For some invariants, the protocol names a few lemmas that usually suffice.
-    if len(goals) == 1 and (usual_lemmas := full_protocol._shortcuts.get(goals[0].name)):
+    if len(goals) == 1 and (usual_lemmas := full_protocol._further_lemmas.subsets.get(goals[0].name)):
         yield from _run_shared_attempt(check, replace(full_protocol, lemma_sources=usual_lemmas), goals, max_rounds=1)
         # By now the caller has recorded what was yielded, so a proved invariant has left this list.
         if not check.invariants_to_prove:

@@ -256,7 +256,7 @@ def update_certification(
     properties = {prop.name: prop for prop in protocol.properties}
     proofs = [proof for proof in evidence if isinstance(proof, InductiveProof)]
     scope = Scope.of(protocol, report.spec)
-    weaker_lemmas = (protocol._weaker_lemmas().get(name) for name in dropped)
+    weaker_lemmas = (protocol._further_lemmas.weaker().get(name) for name in dropped)
     substitutes = [lemma for lemma in weaker_lemmas if lemma and lemma.name in certificate.names]
 
     def make_claim(predicate: Predicate) -> Claim:

@@ -121,7 +121,9 @@ class Learner:
             # Custom code may have changed the variables that these lemmas read.
             with suppress(ModelError):
                 candidates += [
-                    ("", clause) for lemma in protocol._spare_lemmas() for clause in split_into_clauses(lemma.expr)
+                    ("", clause)
+                    for lemma in protocol._further_lemmas.spare()
+                    for clause in split_into_clauses(lemma.expr)
                 ]
         try:
             yield from search.initialise(

@@ -53,7 +53,9 @@ class PolicySource(MachineSource):
         machine = super().protocol()
         extensions = machine._extension_cache
         if truncation_ends.name not in extensions:
-            extensions[truncation_ends.name] = adding(replace(machine, _edited_step=None), [truncation_ends])
+            extensions[truncation_ends.name] = adding(
+                replace(machine, _presentation=replace(machine._presentation, edited_step=None)), [truncation_ends]
+            )
         return extensions[truncation_ends.name]
 
 

@@ -25,7 +25,7 @@ class Variable:
 
 def list_variables(protocol: Protocol) -> list[Variable]:
     """Return the rows for all variables. A record is listed field by field, unless it is described only as a whole."""
-    meanings = protocol._meanings
+    meanings = protocol._presentation.meanings
     return [
         variable
         for name, domain in protocol.variables.items()

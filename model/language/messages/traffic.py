@@ -190,7 +190,7 @@ def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
         names = {name_endpoint(protocol, message, role) for message in group} - {""}
         if len(names) == 1:
             return names.pop()
-    return name_first_node(protocol, step) if protocol._in_flight else ""
+    return name_first_node(protocol, step) if protocol._presentation.in_flight else ""
 
 
 def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:

@@ -46,6 +46,7 @@ from tidegauge.model.language.protocol import (
     Action,
     LivenessProperty,
     Predicate,
+    Presentation,
     Protocol,
     State,
     Step,
@@ -184,13 +185,14 @@ def protocol(
         goes_on=goes_on,
         lemma_sources=_defer_lemmas(stage, lemmas),
         reductions=_defer_reductions(stage, list(reductions)),
-        _meanings=checked_meanings(variable_domains, meanings or {}),
         _stagers=_make_restagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
         _initialised=frozenset(stage.initialised),
         _cautions=tuple(stage.cautions),
         _margins=stage.margins,
         _terms=replaced_helpers,
-        _as_given=(tuple(lemmas), stage.mechanisms),  # for a proof that adds variables and stages the lemmas again
+        # A proof may add variables, and stage the lemmas again.
+        _as_given=(tuple(lemmas), stage.mechanisms),
+        _presentation=Presentation(meanings=checked_meanings(variable_domains, meanings or {})),
     )
     return _validate(staged_protocol)
 

@@ -149,7 +149,7 @@ def node_domain(protocol: Protocol, domain: Scalar) -> Scalar | None:
 
 def node_names(protocol: Protocol, domain: Scalar) -> dict[int, str]:
     names = individuals(protocol, domain) if isinstance(domain, Scalarset) else map(domain.show, domain.codes())
-    return dict(zip(domain.codes(), protocol._participant_names.get(domain, names), strict=True))
+    return dict(zip(domain.codes(), protocol._presentation.participant_names.get(domain, names), strict=True))
 
 
 def individuals(protocol: Protocol, scalarset: Scalarset) -> tuple[str, ...]:

@@ -237,18 +237,23 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
             else hide_custom_variables(model._custom_variables, action)
             for action in described_actions
         ),
-        _records=records,  # tells explanations of a trace which replicas have each record
-        _in_flight=partial(in_flight, custom=model._custom_variables),  # lists a state's messages, for pictures
-        _shown_as=_SHOWN_AS,
-        _shortcuts=shortcuts,  # for an invariant, a subset of the lemmas that usually proves it faster
-        _spare_lemmas=partial(_stage_lemmas, staged, spare(model), model.rules),  # guesses for the lemma learner
+        # These properties are built only once a spec selects them, and then get the features from `_context`.
         _on_request={  # these properties are built only once a spec selects them
             name: partial(adding, marked=functions, mechanisms=model.rules)
             for name, functions in model._on_request.items()
         }
         | {RECOVERABILITY: recoverable},
-        _assumes=model._assumes,  # completes the report's "assuming that …"
-        _context={SELECTED: model.rules[SELECTED]},  # gives the features to properties that are added later
+        _assumes=model._assumes,
+        _context={SELECTED: model.rules[SELECTED]},
+        _presentation=replace(
+            staged._presentation,
+            records=records,
+            in_flight=partial(in_flight, custom=model._custom_variables),
+            shown_as=_SHOWN_AS,
+        ),
+        _further_lemmas=replace(
+            staged._further_lemmas, subsets=shortcuts, spare=partial(_stage_lemmas, staged, spare(model), model.rules)
+        ),
     )
 
 
@@ -277,7 +282,7 @@ def excerpt(variant: Variant, bounds: Bounds, invariants: tuple[str, ...], steps
         _only=steps,
     )
     actions = tuple(with_lookup(action, staged, model.rules) for action in staged.actions)
-    return replace(staged, actions=actions, _shown_as=_SHOWN_AS)
+    return replace(staged, actions=actions, _presentation=replace(staged._presentation, shown_as=_SHOWN_AS))
 
 
 def _assemble_and_stage(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:

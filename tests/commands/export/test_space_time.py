@@ -209,7 +209,7 @@ def posted(actions, listing=None):
             yield InFlight(letter, lambda name, *_, place=place: name.startswith("receive") and place == 0)
 
     model = protocol("post", variables={"count": Range(0, 3)}, actions=[send, receive, lose, receive_and_keep])
-    model = replace(model, _in_flight=listing or in_flight)
+    model = replace(model, _presentation=replace(model._presentation, in_flight=listing or in_flight))
     steps = {step.action: step for step in model.steps}
     return timeline_of(replay(model, WALK, model.initial[0], [steps[name] for name in actions.split()]), "post")
 

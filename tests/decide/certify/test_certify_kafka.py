@@ -90,7 +90,7 @@ def test_both_invariants_are_proved_at_the_documented_bounds(name, rules, size):
 )
 def test_the_first_two_steps_prove_that_logs_never_diverge_even_where_records_are_lost(name, rules, size):
     made = load_spec(name).changed(dict(zip(NAMES, size, strict=True)), features_of(rules)).full_protocol()
-    proof = prove_inductive(made, [stage() for stage in made._shortcuts[DIVERGENCE]], symmetry=True)
+    proof = prove_inductive(made, [stage() for stage in made._further_lemmas.subsets[DIVERGENCE]], symmetry=True)
     assert (proof.dropped, proof.in_domains) == ((), True)
     assert DIVERGENCE in with_consequences(made, proof, made.selecting([DIVERGENCE]).invariants).names
 

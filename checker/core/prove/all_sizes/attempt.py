@@ -289,12 +289,16 @@ class AllSizesAttempt:
         names = self._system.form.readings()
         return [
             variant
-            for variant in self.protocol._lemma_variants()
+            for variant in self.protocol._further_lemmas.variants()
             if variant._declared_name in names and self._translate_or_drop(variant)
         ]
 
     def _translate_weaker_lemmas(self) -> dict[str, Staged]:
-        return {name: lemma for name, lemma in self.protocol._weaker_lemmas().items() if self._translate_or_drop(lemma)}
+        return {
+            name: lemma
+            for name, lemma in self.protocol._further_lemmas.weaker().items()
+            if self._translate_or_drop(lemma)
+        }
 
     def prove_at_small_bounds(self) -> None:
         """Prove the remaining claims at small bounds, and choose the induction hypothesis among them."""
@@ -308,8 +312,11 @@ class AllSizesAttempt:
         # This protocol refers to the attempt. Storing it would make a cycle, which keeps z3's context after the proof.
         translatable_protocol = replace(
             remaining_protocol,
-            _lemma_variants=self._translatable_variants,
-            _weaker_lemmas=self._translate_weaker_lemmas,
+            _further_lemmas=replace(
+                remaining_protocol._further_lemmas,
+                variants=self._translatable_variants,
+                weaker=self._translate_weaker_lemmas,
+            ),
         )
         goals = [goal for goal in self._goals if goal.name not in failures]
         # The first round proves the lemmas, and the goals that they imply. If that is not enough, a second round adds
@@ -324,7 +331,7 @@ class AllSizesAttempt:
         if may_have_added_variants:
             implied_names |= _find_redundant_claims(remaining_protocol, first_round, last_round, goals)
             implied_names |= {
-                lemma.name for name, lemma in protocol._weaker_lemmas().items() if name in last_round.names
+                lemma.name for name, lemma in protocol._further_lemmas.weaker().items() if name in last_round.names
             }
         self.small_bounds_proof = last_round, remaining_protocol
         self._hypothesis = [name for name in last_round.names if name not in implied_names]

@@ -16,7 +16,11 @@ from tidegauge.model.language.protocol import Action, Cell, Protocol, Step, Upda
 
 def add_variable(protocol: Protocol, name: str, domain: Domain) -> Protocol:
     """Add a variable that starts at its lowest value, and that reports leave out. Other cells keep their numbers."""
-    extended = replace(protocol, variables={**protocol.variables, name: domain}, _hidden=(*protocol._hidden, name))
+    extended = replace(
+        protocol,
+        variables={**protocol.variables, name: domain},
+        _presentation=replace(protocol._presentation, hidden=(*protocol._presentation.hidden, name)),
+    )
     values = [cell.domain.low for cell in extended.cells[len(protocol.cells) :]]
     return replace(extended, initial=tuple((*state, *values) for state in protocol.initial))
 

@@ -40,7 +40,7 @@ _ADVICE: Final = (
 
 
 def describe_cut(pair: MachinePair, taken_step: Step, before: State, after: State) -> CutStep | None:
-    """Return the sentence and the arrows of a step that has lost a message. This is `Protocol._cut_step`."""
+    """Return the sentence and the arrows of a step that has lost a message. This is `Presentation.cut_step`."""
     if not (loss := _find_loss(taken_step)) or not (step := find_written_step(pair, taken_step)):
         return None
     losses = analyse_losses(pair)

@@ -22,7 +22,7 @@ from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import Change, differences, show_state
 
-#: This is `Protocol._invariant_parts`. The checker's own definitions of these invariants are not plain Python.
+#: This is `Presentation.invariant_parts`. The checker's own definitions of these invariants are not plain Python.
 INVARIANT_PARTS: Final = {
     "Durability": (
         "the leader {leader} has {record} at its acknowledged offset",
@@ -40,7 +40,7 @@ INVARIANT_PARTS: Final = {
 def describe_edited_step(
     pair: MachinePair, step: Step, before: State, after: State
 ) -> tuple[str, State | None, str] | None:
-    """Describe a step of an edited action, unless it has a sentence in `describe`. This is `Protocol._edited_step`.
+    """Describe a step of an edited action, unless it has a sentence in `describe`. This is `Presentation.edited_step`.
 
     Return three things: its actor, or "" for a fault; the state after the step, or None if the original's sentence
     does not fit; and the sentences on what that sentence leaves out.
@@ -73,7 +73,7 @@ def describe_edited_step(
 
 
 def name_participants(pair: MachinePair) -> dict[Domain, list[str]]:
-    """Return `Protocol._participant_names`, so that a message's arrow meets the lanes `Consumer A` and `B`."""
+    """Return `Presentation.participant_names`, so that a message's arrow meets the lanes `Consumer A` and `B`."""
     names: dict[Domain, list[str]] = {
         actor.key: actor.list_parties() for actor in pair.declared_actors.values() if actor.key
     }

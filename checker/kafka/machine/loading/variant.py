@@ -91,7 +91,9 @@ def as_variant(
     without_claims = _add_all_but_claims(pair, mechanisms, reserved_names, source_diff)
     without_claims = undo_shortcuts(pair, without_claims, undone)
     if Treatment.LOSE_MESSAGES in undone:
-        without_claims = replace(without_claims, _cut_step=partial(describe_cut, pair))
+        without_claims = replace(
+            without_claims, _presentation=replace(without_claims._presentation, cut_step=partial(describe_cut, pair))
+        )
     if auxiliaries.has_history:
         without_claims = with_history(without_claims)
     # Add Kafka's lemmas and invariants first, and then the user's.
@@ -104,9 +106,12 @@ def as_variant(
         full_protocol,
         invariants=(*full_protocol.invariants, *user_invariants),
         # These give other lemmas to try if the proof fails, so they are staged lazily.
-        _weaker_lemmas=cache(partial(_stage_weaker_lemmas, with_lemmas, lemmas, mechanisms)),
-        _lemma_variants=cache(partial(_stage_lemma_variants, without_claims, pair, mechanisms, full_protocol)),
-        _spare_lemmas=lambda: adding(without_claims, list_spare_lemmas(pair.base), mechanisms).lemmas,
+        _further_lemmas=replace(
+            full_protocol._further_lemmas,
+            weaker=cache(partial(_stage_weaker_lemmas, with_lemmas, lemmas, mechanisms)),
+            variants=cache(partial(_stage_lemma_variants, without_claims, pair, mechanisms, full_protocol)),
+            spare=lambda: adding(without_claims, list_spare_lemmas(pair.base), mechanisms).lemmas,
+        ),
     )
 
 
@@ -151,17 +156,20 @@ def _add_all_but_claims(
         draws_state=copy.draws_state or partial(lanes, custom=user_variables, _actors=_name_lanes(pair)),
         # `_including` skips a property that has an entry here, so the user's must go for Kafka's to be added.
         _stagers={name: stager for name, stager in copy._stagers.items() if name not in reserved_names},
-        _meanings={**describe_variables(pair.base), **copy._meanings},
         _cautions=(*copy._cautions, *_warn_of_replacements(pair, reserved_names, source_diff)),
-        # What traces show: where each record is, the messages in flight, and the sentence of an edited step.
-        _records=cache(partial(whereabouts, copy, make_record_domain(pair.bounds), mechanisms)),
-        _in_flight=partial(in_flight, custom=user_variables),
-        _edited_step=partial(describe_edited_step, pair),
-        _participant_names=name_participants(pair),
-        _invariant_parts=INVARIANT_PARTS,
-        _on_request={RECOVERABILITY: recoverable},  # it is added once `_including` names it
-        _context={SELECTED: pair.base.layout},  # for properties that are added later, such as a query
+        _on_request={RECOVERABILITY: recoverable},
+        # Properties that are added later, such as a query, need the layout too.
+        _context={SELECTED: pair.base.layout},
         _assumes=FaultModel(pair).describe_assumptions(describe_crash_limit(min_isr)),
+        _presentation=replace(
+            copy._presentation,
+            meanings={**describe_variables(pair.base), **copy._presentation.meanings},
+            records=cache(partial(whereabouts, copy, make_record_domain(pair.bounds), mechanisms)),
+            in_flight=partial(in_flight, custom=user_variables),
+            edited_step=partial(describe_edited_step, pair),
+            participant_names=name_participants(pair),
+            invariant_parts=INVARIANT_PARTS,
+        ),
     )
 
 

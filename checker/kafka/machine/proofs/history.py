@@ -76,8 +76,12 @@ def load_guessed_lemmas(source: str) -> list[PredicateFunction]:
 def with_history(copy: Protocol) -> Protocol:
     """Return the staged copy with the history. Its cells come last, so that all others keep their numbers."""
     variables = {**copy.variables, **history_variables(copy.variables)}
-    # Traces store `_hidden` variables, but reports leave them out.
-    extended_copy = replace(copy, variables=variables, _hidden=(*copy._hidden, *VARIABLES))
+    # Traces store `hidden` variables, but reports leave them out.
+    extended_copy = replace(
+        copy,
+        variables=variables,
+        _presentation=replace(copy._presentation, hidden=(*copy._presentation.hidden, *VARIABLES)),
+    )
     record = Record(**variables)
     cells = extended_copy.cells
     current_values = [cell.read() for cell in cells]

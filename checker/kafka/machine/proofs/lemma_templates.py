@@ -88,8 +88,8 @@ class LemmaTemplates:
         is_extended: bool = False,
     ) -> None:
         self._is_extended = is_extended
-        # `_hidden` names the variables that the checker has added to the user's, and `VARIABLES` those of the history.
-        self._has_history = VARIABLES.keys() <= {*to_prove._hidden}
+        # `hidden` names the variables that the checker has added to the user's, and `VARIABLES` those of the history.
+        self._has_history = VARIABLES.keys() <= {*to_prove._presentation.hidden}
         self._has_record_facts = not self._has_history and copies_records(pair, variables)
         self._pair = pair
         self._variables = variables
