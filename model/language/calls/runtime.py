@@ -51,7 +51,8 @@ def declare_kind(hints: Mapping[str, Any], borrowed_locals: Mapping[str, str], c
             problem = (
                 f"{borrowed_locals[name]} may be a part of the state, which other steps can change during this await"
             )
-            raise ModelError(problem, where=here(), instead="Assign it copy_of(…), or look it up again afterwards")
+            instead = "Keep a copy under a new name, as in `kept = copy_of(…)`, or look it up again afterwards"
+            raise ModelError(problem, where=here(), instead=instead)
     key_names = dict.fromkeys((SENDER, RECEIVER, *(name for name in choice if isinstance(fields[name], Scalar))))
     keys = {name: fields.pop(name) for name in key_names}
     return Record(**keys, payload=Record(**fields))

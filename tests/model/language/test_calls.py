@@ -190,6 +190,12 @@ BODIES = {
     "two-awaits-on-a-line": "await pause(); own.b = own.a; await pause(); own.a = 0",
     "ellipsis-after-the-last-call": "await add(state, own.a)\n...",
     "lists": "own.items = await swap(state, own.items)",
+    "a-copy-under-a-new-name": """
+        items = own.items
+        kept: Numbers = copy_of(items)
+        await pause()
+        own.items = kept
+    """,
     "false-require-after-a-pause": """
         own.b = 1
         await pause()
@@ -261,6 +267,11 @@ REFUSED = {
     "raise": ("try:\n    await add(state, 1)\nexcept TimeoutError:\n    raise", "`return`", 4),
     "try-without-a-call": ("try:\n    await pause()\nexcept TimeoutError:\n    pass", "can time out", 1),
     "part-of-the-state": ("items: Numbers = own.items\nawait pause()\nown.items = items", "copy_of", 2),
+    "copied-under-its-own-name": (
+        "items: Numbers = own.items\nitems = copy_of(items)\nawait pause()\nown.items = items",
+        "new name",
+        3,
+    ),
     "another-name": ("mine: Node = own\nawait pause()\nown.b = mine.a", "copy_of", 2),
     "key-that-a-loop-assigns": (
         "for n in Name:\n    key: Name = n\n    if n == me: mine = state.nodes[key]\nawait pause()\nmine.a = 1",
