@@ -307,12 +307,23 @@ def _require_importable_names(path: Path, kind: Kind, node: ast.ImportFrom, modu
         _refuse_module(path, kind, node, module)
     for name in names:
         if name not in allowed_names:
+            _refuse_name_of_language(path, kind, node, module, name)
             raise ModelError(
                 f"a {kind.name} cannot import {name!r} from {module}",
                 where=SourceLocation(str(path), node.lineno),
                 why="There is no such name" if _is_lacking(module, name) else kind.purpose,
                 instead=advice_on(name) or nearest(name, allowed_names),
             )
+
+
+def _refuse_name_of_language(path: Path, kind: Kind, node: ast.ImportFrom, module: str, name: str) -> None:
+    """Say where to import a name that the plain module lacks. A similar name may mean something weaker."""
+    if module == PLAIN and name in (kind.importable(_LANGUAGE) or ()):
+        raise ModelError(
+            f"{module} does not have {name!r}",
+            where=SourceLocation(str(path), node.lineno),
+            instead=f"Write from {_LANGUAGE} import {name}",
+        )
 
 
 def _is_lacking(module: str, name: str) -> bool:
