@@ -22,6 +22,7 @@ from typing import Any, Final
 from tidegauge.model.kafka.state import Epoch, Offset, ReplicaState
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, first, maximum, none, where
 from tidegauge.model.language.scalars import as_truth
+from tidegauge.model.language.symbolic.batches import note_offset_update
 from tidegauge.model.language.values.sizeless import key_count
 
 UNDEFINED: Final = -1
@@ -139,7 +140,43 @@ def assigned(cache: Any, epoch: Number | int, offset: Number | int) -> Any:
         contradicts = (known > epoch) | (start >= offset)
         return where(known == epoch, offset, where(start.is_some & contradicts, none, start))
 
-    return where(is_known, cache, cache.mapped(entry))
+    new_cache = where(is_known, cache, cache.mapped(entry))
+    lowest_epoch = cache._domain.key.low
+    if isinstance(lowest_epoch, int) and lowest_epoch == 0:  # or else `latest` may overlook an entry
+        note_offset_update(new_cache, cache, epoch, offset, repeat=_assign_batch)
+    return new_cache
+
+
+def _assign_batch(cache: Any, offsets: Any, start: Number, epoch_of: Callable[[Number], Number]) -> Any:
+    """Return the cache after `assigned` has run for each of some consecutive offsets, of which `start` is the first.
+
+    A proof for all sizes uses this in place of a loop. If the epochs never fall, each new epoch starts at its first
+    record. But the result must be exact in every state: the epochs 1, 2, 1 at the offsets 5, 6, 7 leave only {1: 7}.
+    An epoch that is too large for the cache gets no entry, and so never becomes the newest.
+    """
+    epoch_count = key_count(cache)
+    after_first = assigned(cache, epoch_of(start), start)
+    newest = where(epoch_of(start) < epoch_count, epoch_of(start), latest(after_first))
+
+    def survives(epoch: Number, since: Number) -> Truth:
+        """Whether the records from the offset `since` on never fall back to this epoch, or below it."""
+        return ~any_of(
+            all_of(since <= earlier, earlier < later, epoch_of(earlier) < epoch_count)
+            & all_of(epoch_of(later) < epoch_of(earlier), epoch_of(later) <= epoch)
+            for earlier in offsets
+            for later in offsets
+        )
+
+    def entry(epoch: Number, old_start: Number) -> Any:
+        # A record of the newest epoch changes nothing. Any other record drops the entries that contradict it.
+        is_uncontradicted = all_of(
+            (epoch_of(offset) == newest) | ((epoch_of(offset) > epoch) & (old_start < offset)) for offset in offsets
+        )
+        records = (((epoch_of(offset) == epoch) & survives(epoch, offset), offset) for offset in offsets)
+        is_kept = all_of(old_start.is_some, is_uncontradicted, survives(epoch, start))
+        return where(is_kept, old_start, first(records, otherwise=none))
+
+    return after_first.mapped(entry)
 
 
 def assigned_if_newer(cache: MapValue, epoch: Number | int, offset: Number | int) -> Any:

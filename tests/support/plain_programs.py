@@ -90,7 +90,7 @@ def codes(domain, value):
         case Set(element):
             return frozenset(map(element.code_of, value))
         case Sequence(element):
-            return tuple(map(element.code_of, value))
+            return tuple(codes(element, each) for each in value)
     return domain.code_of(value)
 
 

@@ -26,14 +26,17 @@ from tidegauge.model.language.domains import INT, Option
 from tidegauge.model.language.plain.files import VALUE_CLASSES
 from tidegauge.model.language.plain.functions import count_equal_items, find_index, first_item
 from tidegauge.model.language.plain.items import (
+    USE_A_LIST,
     Item,
     Items,
     Keys,
     entries_of,
     fixed,
     items_of,
+    require_single_loop,
     reverse_items,
     start_iteration,
+    substitute_variables,
 )
 from tidegauge.model.language.plain.operators import binary, contains, equal
 from tidegauge.model.language.plain.paths import (
@@ -66,8 +69,9 @@ from tidegauge.model.language.plain.values import (
 )
 from tidegauge.model.language.quantifiers import maximum
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
-from tidegauge.model.language.staging.draft import drafts
+from tidegauge.model.language.staging.draft import drafts, symbolic_draft
 from tidegauge.model.language.symbolic import terms as t
+from tidegauge.model.language.symbolic.loop_summary import run_turns
 from tidegauge.model.language.symbolic.scalars import term_of, wrap
 from tidegauge.model.language.values.composites import Composite
 from tidegauge.model.language.values.containers import (
@@ -99,7 +103,6 @@ _UNSUPPORTED: Final = {
 _LIST_QUERIES: Final[dict[str, Callable[..., Any]]] = {"count": count_equal_items, "index": find_index}
 # These methods of Python's lists are refused on a list of the state.
 _UNSUPPORTED_ON_LISTS: Final = {
-    "extend": "Write `for x in list(others): items.append(x)`",
     "insert": "Write `rest = items[i:]` and `del items[i:]`, and then append the new item and each of rest",
     "remove": "Write items.pop(items.index(x))",
     "reverse": "Read it with reversed(items), or write `old = list(items)`, clear it, and append each of reversed(old)",
@@ -150,7 +153,7 @@ def _read_field(owner: Any, name: str) -> Any:
         refuse(f".{name} is not supported in plain Python", _UNSUPPORTED_ON_LISTS[name])
     if is_local_list and name == "copy":
         refuse(".copy is not supported on a local list", "Write list(items)")
-    if is_local_list and name in (*_UNSUPPORTED_ON_LISTS, "append", "clear", "pop"):
+    if is_local_list and name in (*_UNSUPPORTED_ON_LISTS, "append", "clear", "extend", "pop"):
         refuse_change(f".{name}")
     if name in _UNSUPPORTED and isinstance(owner, Scalarlike | Composite) and not isinstance(owner, RecordValue):
         refuse(f".{name} is not supported in plain Python", _UNSUPPORTED[name])
@@ -339,7 +342,7 @@ def _apply_in_place(operator_name: str, old_value: Any, operand: Any) -> Any:
         return binary(operator_name, old_value, operand)
     _prepare_change(old_value)
     if not isinstance(old_value, SetValue):
-        refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
+        refuse("this operator cannot change a sequence or a map", "Use append or extend, or assign to an entry")
     new_value = binary(operator_name, old_value, operand)
     has_unknown_bounds = is_symbolic(old_value)
     if has_unknown_bounds:
@@ -399,6 +402,30 @@ def _add(items: Any, item: Any, /) -> None:
     add(convert_for_storing(item, items._domain.element))
 
 
+@in_each_case
+def _extend(sequence: SequenceValue[Any], values: Any, /) -> None:
+    """Run `list.extend`. The items are listed before the first is appended, so a list may extend itself."""
+    _prepare_change(sequence)
+    values = unwrap_optional(values)
+    if isinstance(values, Items) and values.is_iterator:
+        refuse("an iterator would run while this list grows", USE_A_LIST)
+
+    def append_item(item: Item, key: Any = None) -> None:
+        turn = {item.loops[0].variable: term_of(key)} if item.loops else {}
+        value, is_there = substitute_variables(item[:2], turn) if turn else item[:2]
+        run_if(is_there, partial(_add, sequence, value))
+
+    items = items_of(values)
+    for item in items:
+        if not item.loops:
+            append_item(item)
+            continue
+        loop = require_single_loop(item, items)
+        if item.is_reversed or not run_turns(symbolic_draft(), loop.over, partial(append_item, item)):
+            instead = "Extend it by a list or a slice, or by a comprehension over one that has no `if`"
+            refuse("these items may be reversed, or have gaps between them", instead)
+
+
 def _truncate(items: SequenceValue[Any], to: Any) -> None:
     to = _as_integer(to)
     note_threshold(to, "<", items.length)
@@ -440,6 +467,6 @@ _METHODS: Final[dict[Any, dict[str, Callable[..., Any]]]] = {
     },
     MapValue: {"keys": Keys, "pop": _pop},
     dict: {"keys": _make_view_method(lambda key, _: key)},
-    SequenceValue: {"append": _add, "pop": _pop_element, "truncate": _truncate, "copy": copy_of},
+    SequenceValue: {"append": _add, "extend": _extend, "pop": _pop_element, "truncate": _truncate, "copy": copy_of},
     SetValue: {"add": _add, "discard": _discard, "remove": _remove, "copy": copy_of},
 }

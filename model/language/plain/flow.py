@@ -56,6 +56,7 @@ from tidegauge.model.language.plain.values import Either, merge_branches
 from tidegauge.model.language.staging.draft import Impossible, symbolic_draft
 from tidegauge.model.language.staging.source_location import raised_at
 from tidegauge.model.language.symbolic import terms as t
+from tidegauge.model.language.symbolic.draft import Path, Write
 from tidegauge.model.language.symbolic.loop_summary import run_turns
 from tidegauge.model.language.symbolic.scalars import Refused, term_of, wrap
 
@@ -255,10 +256,12 @@ class Flow:
             return self._finish_search(item, run_turn, assigned, exits, locals_before, check_count)
         # This is an update, such as `for i in …: seen[i] = True`. `run_turns` applies all turns as one formula, or
         # returns False if a turn may read what an earlier turn wrote.
-        can_summarise = _is_simple_update(item, exits, draft.writes[write_count:])
+        trial_writes = draft.writes[write_count:]
         undo()
-        if not (can_summarise and run_turns(draft, loop.over, run_any_turn)):
-            refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
+        runs_every_turn = [*exits] == [_NEXT] and not item.is_reversed
+        is_simple = partial(_is_simple_update, item, trial_writes)
+        if not (runs_every_turn and run_turns(draft, loop.over, run_any_turn, is_simple)):
+            refuse("the turns of this loop depend on each other", _advise_on_turns(trial_writes))
         return {_NEXT: BlockExit(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
 
     def _finish_search(
@@ -297,15 +300,26 @@ class Flow:
         )
 
 
-def _is_simple_update(item: Item, trial_exits: Exits, trial_writes: list[Any]) -> bool:
-    """Return whether a loop counts up from 0, never jumps out, and assigns no whole container that turns share."""
+def _is_simple_update(item: Item, trial_writes: list[Write], part: Path) -> bool:
+    """Return whether a loop counts up from 0, and assigns no whole container that turns share in this part."""
     (loop,) = item.loops
     is_over_replicas = loop.variable.domain._has_unknown_size
     replica_key = loop.variable if is_over_replicas else None
+    part_writes = (write for write in trial_writes if write.path[: len(part)] == part)
     # `state.log = []` replaces a shared container. In a loop over replicas r, `state.logs[r] = []` is allowed.
-    replaces_container = any(write.replaces is not t.FALSE and replica_key not in write.path for write in trial_writes)
+    replaces_container = any(write.replaces is not t.FALSE and replica_key not in write.path for write in part_writes)
     start, _end = loop.over.args
-    return [*trial_exits] == [_NEXT] and not (replaces_container or item.is_reversed) and start is t.ZERO
+    return not replaces_container and start is t.ZERO
+
+
+def _advise_on_turns(trial_writes: list[Write]) -> str:
+    new_values = (value for write in trial_writes for value in (write.value, *write.value.args))
+    if any(value.op is t.Op.APPEND or value in symbolic_draft().offset_updates for value in new_values):
+        return (
+            "Loop over a slice, as in `for entry in batch[start:end]`, and append once in each turn, without `break`. "
+            "Read only the length of the list that grows, and give the epoch cache that length as its offset"
+        )
+    return "Let each turn assign only its own entry"
 
 
 def _precedes(key: Any, other_key: Any) -> Any:

@@ -23,8 +23,8 @@ function again with that loop or parameter unrolled. Where it needs the value of
 to one, the code is `Refused` with its line. Ordinary staging finds all other errors, so run it first.
 
 `loop_summary` gives a loop of unknown length a closed form, in which each value is that of the last iteration that
-assigns it. This second staging could differ from the ordinary staging by mistake, so a proof for all sizes also shows
-by SAT that the two agree at fixed bounds.
+assigns it. `batches` does so for a loop that appends. This second staging could differ from the ordinary staging by
+mistake, so a proof for all sizes also shows by SAT that the two agree at fixed bounds.
 """
 
 from tidegauge.model.language.symbolic.scalars import Refused, every, term_of

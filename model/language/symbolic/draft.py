@@ -203,6 +203,7 @@ class SymbolicDraft:
         self.ranges: dict[Term, Term] = {}  # the set that each loop variable or parameter ranges over
         self.sites: dict[Term, object] = {}  # for each variable that can be unrolled, its loop or parameter
         self.unrolled = unrolled  # the sites whose real values an earlier run has needed
+        self.offset_updates: dict[Term, Any] = {}  # by their results, the calls that `batches.py` can repeat
 
         # How it depends on sizes. Nothing below affects a formula.
         self.largest: Constant = (0, None)

@@ -5,7 +5,8 @@
             state.end = i + 1
 
 This becomes "`end` is k + 1 for the largest k that passes the test, and unchanged if there is none". That works only if
-no turn (iteration) reads what an earlier turn assigned. The one exception is a simple counter (`_count_turns`).
+no turn (iteration) reads what an earlier turn assigned. The exceptions are a simple counter (`_count_turns`), and a
+batch that is appended to a list (`batches.py`).
 
 `run_turns` runs the body on a `SymbolicDraft`, with a variable, `key`, in place of `i`:
 
@@ -31,16 +32,20 @@ from typing import Any
 
 from tidegauge.model.language.domains import Map, Record, Set
 from tidegauge.model.language.symbolic import terms as t
-from tidegauge.model.language.symbolic.draft import Path, SymbolicDraft
+from tidegauge.model.language.symbolic.batches import summarise_batch
+from tidegauge.model.language.symbolic.draft import Check, Path, SymbolicDraft
 from tidegauge.model.language.symbolic.loops import Loop, quantify_loops
 from tidegauge.model.language.symbolic.scalars import every, wrap
 from tidegauge.model.language.symbolic.terms import Op, Term
 
 
-def run_turns(draft: SymbolicDraft, over: Term, body: Callable[[Any], None]) -> bool:
-    """Run the body for each number in `over`, which starts at 0 and is not empty.
+def run_turns(
+    draft: SymbolicDraft, over: Term, body: Callable[[Any], None], is_simple: Callable[[Path], bool] = lambda _: True
+) -> bool:
+    """Run the body for each number in `over`, which is not empty.
 
-    Return False, with no effect, if a turn may read what an earlier turn assigned.
+    Return False, with no effect, if a turn may read what an earlier turn assigned. Each part outside a batch must also
+    pass the caller's test `is_simple`, which must fail unless `over` starts at 0.
     """
     # `opened` makes a fresh variable, which `wrap` turns into a number for the user's code. `restore` undoes a run.
     loop = draft.opened(over, None)
@@ -51,18 +56,12 @@ def run_turns(draft: SymbolicDraft, over: Term, body: Callable[[Any], None]) -> 
     guard_count = len(draft.guard)
     check_count = len(draft.checks)
     body(wrap(key))
-    assigned_paths = [write.path for write in draft.writes[write_count:]]
-    touched_paths = [path for write in draft.writes[write_count:] for path in write.touched]
+    first_writes = draft.writes[write_count:]
     # After `old = state.logs[a]` and `state.logs[i] = new`, `old` must keep the former log even if i is a, as in
     # Python. It finds that log in `draft.writes`, so such writes are put back after `restore` has erased them.
-    replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
+    replacing_writes = [write for write in first_writes if write.replaces is not t.FALSE]
     restore()
-    # A part must be the same place in every turn. So `replicas[leader].end` is a part, but `replicas[i].end` is cut to
-    # `replicas`. `free` has the variables that a term mentions.
-    paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
-    # `logs[a]` and `logs[b]` cannot have separate unknowns, since a may equal b. Take all of `logs` as the part then.
-    if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):
-        paths = _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
+    paths = _find_parts(draft, key, [write.path for write in first_writes])
     # Run an arbitrary turn, with a `SO_FAR` term as each U. No read can bypass U: if `logs[a]` is a part, then
     # `logs[b]` reads as "U if a == b, and otherwise the old entry".
     unknowns = {path: t.node(Op.SO_FAR, draft.read_path(before_loop, path).domain, key, value=path) for path in paths}
@@ -74,27 +73,56 @@ def run_turns(draft: SymbolicDraft, over: Term, body: Callable[[Any], None]) -> 
     if not all(any(write.path[: len(path)] == path for path in paths) for write in draft.writes[write_count:]):
         restore()
         return False
-    own_reads = _resolve_reads_at_own_key(draft, key, unknowns, before_loop)
-    values_after_turn = {path: t.substitute(draft.read_path(draft.state, path), own_reads) for path in paths}
+    batch = summarise_batch(draft, loop, draft.writes[write_count + len(replacing_writes) :], unknowns, before_loop)
+    known_reads = _resolve_reads_at_own_key(draft, key, unknowns, before_loop) | batch.lengths
+    other_paths = [path for path in paths if path not in batch.final_values]
+    values_after_turn = {path: t.substitute(draft.read_path(draft.state, path), known_reads) for path in other_paths}
     new_checks = draft.checks[check_count:]
     conditions = [t.both(*draft.guard[guard_count:]), *(check.holds for check in new_checks)]
-    conditions = [t.substitute(condition, own_reads) for condition in conditions]
+    conditions = [t.substitute(condition, known_reads) for condition in conditions]
     restore()
-    final_values = {
-        path: _value_after_loop(draft, loop, values_after_turn[path], unknown, draft.read_path(before_loop, path))
-        for path, unknown in unknowns.items()
+    if not all(map(is_simple, other_paths)):
+        return False
+    final_values = batch.final_values | {
+        path: _value_after_loop(draft, loop, after_turn, unknowns[path], draft.read_path(before_loop, path))
+        for path, after_turn in values_after_turn.items()
     }
     # An unknown that is left means that a turn depends on an earlier turn.
     if any(term.op is Op.SO_FAR and term.value in unknowns for term in t.walk([*conditions, *final_values.values()])):
         return False
-    # Apply the summary. The guard and the checks must hold in every turn.
-    loop_guard, *check_conditions = (quantify_loops(Op.ALL, [loop], condition) for condition in conditions)
-    draft.checks += [check._replace(holds=holds) for check, holds in zip(new_checks, check_conditions, strict=True)]
-    draft.require(wrap(loop_guard))
-    draft.writes += replacing_writes  # for the code after the loop
+    _apply_conditions(draft, loop, conditions, new_checks, is_batch=bool(batch.final_values))
+    # For the code after the loop, a part of a batch is replaced once, by its final value.
+    draft.writes += [write for write in replacing_writes if write.path not in batch.final_values]
+    replaced_paths = batch.final_values.keys() & {write.path for write in replacing_writes}
     for path, final_value in final_values.items():
-        draft.write(path, final_value, touched=tuple(other for other in touched_paths if other[: len(path)] == path))
+        touched = tuple(other for write in first_writes for other in write.touched if other[: len(path)] == path)
+        draft.write(path, final_value, replaces=path in replaced_paths, touched=touched)
     return True
+
+
+def _find_parts(draft: SymbolicDraft, key: Term, assigned_paths: list[Path]) -> list[Path]:
+    # A part must be the same place in every turn. So `replicas[leader].end` is a part, but `replicas[i].end` is cut to
+    # `replicas`. `free` has the variables that a term mentions.
+    paths = _outermost_prefixes(assigned_paths, lambda selector: key not in selector.free)
+    # `logs[a]` and `logs[b]` cannot have separate unknowns, since a may equal b. Take all of `logs` as the part then.
+    if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):
+        return _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
+    return paths
+
+
+def _apply_conditions(
+    draft: SymbolicDraft, loop: Loop, conditions: list[Term], checks: list[Check], is_batch: bool
+) -> None:
+    """Require a turn's guard and its checks in every turn. `conditions` has their formulas, the guard first."""
+    guard, *check_conditions = conditions
+    is_reached = t.TRUE
+    if is_batch:
+        # `require(not log.is_full)` ends the step, so the later turns cannot overflow the list.
+        earlier = draft.opened(t.node(Op.RANGE, loop.over.domain, loop.over.args[0], loop.variable), None)
+        is_reached = quantify_loops(Op.ALL, [earlier], t.substitute(guard, {loop.variable: earlier.variable}))
+    for check, holds in zip(checks, check_conditions, strict=True):
+        draft.checks.append(check._replace(holds=quantify_loops(Op.ALL, [loop], t.implies(is_reached, holds))))
+    draft.require(wrap(quantify_loops(Op.ALL, [loop], guard)))
 
 
 def _resolve_reads_at_own_key(

@@ -114,6 +114,11 @@ def push(state: State) -> None:
 
 
 @action
+def repeat(state: State, start: Small) -> None:
+    state.queue.extend(state.queue[start:])
+
+
+@action
 def rotate(state: State) -> None:
     state.queue.append(state.count)
     state.count = state.queue.pop(0)
@@ -141,7 +146,7 @@ def rests_with_a_full_queue(state: State) -> bool:
 forms = protocol(
     "forms",
     variables=State,
-    actions=[ping, vote, take_vote, note, resend, forget, tally, toggle, increment, push, rotate, clear],
+    actions=[ping, vote, take_vote, note, resend, forget, tally, toggle, increment, push, repeat, rotate, clear],
     invariants=[votes_are_current, rests_with_a_full_queue],
     mechanisms={"step": lambda: 1},
 )

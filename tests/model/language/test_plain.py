@@ -327,7 +327,7 @@ def test_a_dict_of_flags_has_real_booleans_in_a_stored_state(tmp_path):
 
 
 @pytest.mark.parametrize("items", ["s.log", "[s.n, s.m]", "[x for x in s.log if x]"])
-@pytest.mark.parametrize("name", ["extend", "insert", "remove", "reverse", "sort"])
+@pytest.mark.parametrize("name", ["insert", "remove", "reverse", "sort"])
 def test_a_method_that_lists_lack_is_refused_by_its_name(items, name, tmp_path):
     with pytest.raises(ModelError) as error:
         staged(program(f"{items}.{name}()"), tmp_path)

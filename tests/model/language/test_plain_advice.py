@@ -61,7 +61,8 @@ IN_ACTIONS = [
     ("s.seen |= {s.n}", "add", "s.seen.add(s.n)"),
     ("s.seen = {x + 1 for x in s.seen}", "in Domain", "s.seen = {x for x in s.marks if x - 1 in s.seen}"),
     ("s.isr.add(s.who)", "`if`", "if s.who is not None: s.isr.add(s.who)"),
-    ("s.log.extend(s.queue)", "append", "s.log.clear()\nfor x in s.queue: s.log.append(x)"),
+    ("s.log.extend(x for x in s.queue)", "list(", "s.log.clear()\ns.log.extend(list(x for x in s.queue))"),
+    ("k = [s.n]\nk.extend(s.log)", "comprehension", "k = [x for x in s.log]\ns.out = len(k)"),
     (
         "s.log.insert(s.n, 1)",
         "del items[i:]",
@@ -176,6 +177,12 @@ FOR_ALL_SIZES = [
     ("s.out = next((x for x in s.log for y in s.queue if x == y), 0)", "one `for`", "s.out = next(iter(s.log), 0)"),
     ("s.out = max(i for i, _ in enumerate(s.cache))", "the keys", "s.out = max(k for k in s.cache)"),
     ("for k in s.marks: s.marks[2 - k] = not s.marks[k]", "own entry", "for k in s.marks: s.marks[k] = k > s.n"),
+    (
+        "for at, x in enumerate(s.queue):\n if at == s.n: break\n s.log.append(x)",
+        "slice",
+        "s.log.clear()\nfor x in s.queue[: s.n]: s.log.append(x)",
+    ),
+    ("s.log.extend([x for x in s.queue if x])", "slice", "s.log.clear()\ns.log.extend(s.queue[s.n :])"),
     ("s.up = {s.me for x in s.log if x}", "in domain", "s.up = {r for r in s.nodes if r == s.me and any(s.log)}"),
 ]
 
@@ -202,6 +209,14 @@ def test_the_advice_works(refused, words, advised, tmp_path):
 def test_the_advice_works_in_a_property(refused, words, advised, tmp_path):
     assert words in advice_on(refused, tmp_path, invariant)
     assert staged(advised, tmp_path, invariant).invariants
+
+
+def test_a_name_that_the_plain_module_lacks_is_traced_to_its_module(tmp_path):
+    (path := tmp_path / "program.py").write_text("from tidegauge.model.plain import always_reachable\n")
+    with pytest.raises(ModelError) as error:
+        loaded(path)
+    path.write_text(error.value.instead.removeprefix("Write "))
+    assert "always_reachable" in loaded(path)
 
 
 @pytest.mark.parametrize(("refused", "words", "advised"), FOR_ALL_SIZES)

@@ -41,7 +41,7 @@ from tidegauge.checker.core.prove.all_sizes.trees import (
 )
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Scalar, Sequence, Set
-from tidegauge.model.language.symbolic import BINDERS, Op, Term, term_of
+from tidegauge.model.language.symbolic import BINDERS, Op, Term, term_of, walk
 from tidegauge.model.language.symbolic.terms import MIN_ISR_BOUND, REPLICAS_BOUND
 
 #: A product becomes a sum with as many terms as its constant factor says, so that must be small.
@@ -213,8 +213,8 @@ def _require_sets_in_domain(term: Term) -> None:
     may_leave_domain = term.op is Op.VARIABLE or (term.op in (Op.SET, Op.RANGE) and term.args)
     if may_leave_domain and _is_set_of_numbers(term):
         raise unsupported_error("a comparison or quantifier over a computed set of numbers")
-    # The first argument of these two is only what they range over, and is no part of their value.
-    args = term.args[1:] if term.op in (Op.MAPPED, Op.FIRST) else term.args
+    # The first argument of these is only what they range over, and is no part of their value.
+    args = term.args[1:] if term.op in (Op.MAPPED, Op.FIRST, Op.FOLD) else term.args
     for arg in args:
         if not isinstance(arg.domain, Scalar):
             _require_sets_in_domain(arg)
@@ -397,7 +397,7 @@ class Lowering:
         """Translate a binder over the `members` in `low <= i < high`, with a variable for the member."""
         op = term.op
         if op is Op.FOLD:
-            raise unsupported_error("a loop over a bound whose turns depend on each other")
+            return self._lower_appends(term, bindings, low, high)
         element = term.args[0].domain.element
         index = f.fresh_variable(bound_name_in(element.high) or _bound_name_for_range(high))
         self.ranges[index] = low, high
@@ -423,6 +423,22 @@ class Lowering:
         # What is left is `LARGEST` or `SMALLEST`: the body at the index that `BEST` picks for the highest score.
         score = body if op is Op.LARGEST else f.negative(body)
         return f.substitute(body, index, f.bind(f.BEST, index, low, high, score))
+
+    def _lower_appends(self, fold: Term, bindings: Mapping[Any, Tree], low: Formula, high: Formula) -> Tree:
+        """Translate a loop whose turns `low <= i < high` each append one element, which does not read the sequence."""
+        _, step, start = fold.args
+        results_so_far = [term for term in walk([step]) if term.op is Op.SO_FAR and term.args[0] is fold.value]
+        is_append = step.op is Op.APPEND and step.args[0] in results_so_far
+        if not is_append or step.args[0] in walk(step.args[1:]):
+            raise unsupported_error("a loop over a bound whose turns depend on each other")
+        sequence = self(start, bindings)
+        length = sequence[LENGTH]
+        index = f.fresh_variable()
+        element = self(step.args[1], {**bindings, fold.value: index})
+        slot = key_placeholder(element)
+        new_slots = substitute_in_tree(element, index, f.add(low, f.subtract(slot, length)))
+        count = _SIMPLE_OPERATIONS[Op.MAXIMUM](f.subtract(high, low), f.ZERO)
+        return {LENGTH: f.add(length, count), HOLE: choose_tree(f.less(slot, length), sequence[HOLE], new_slots)}
 
     def _unroll_binder(self, term: Term, bindings: Mapping[Any, Tree], members: Mapping[Key, Formula]) -> Tree:
         """Translate a binder member by member. `members` has the condition under which each key is in its set."""
