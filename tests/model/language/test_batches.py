@@ -191,7 +191,7 @@ REFUSED = {
     "reads-the-list": loop("s.log.append(s.log[-1] if s.log else x)"),
     "reads-a-counter": loop("s.log.append(s.n)", "s.n += 1"),
     "reads-the-cache": loop("append(s, x)", "s.flag = s.n in s.cache"),
-    "breaks": loop("if x == s.n: break", "append(s, x)"),
+    "breaks": loop("append(s, x)", "if x == s.n: break"),
     "reversed": loop("append(s, x)", over="x in reversed(s.batch)"),
     "replaces-the-list": loop("s.log.append(x)", "s.log = copy_of(s.log)"),
     "replaces-another-list": loop("s.log.append(x)", "s.other = s.batch"),
