@@ -316,8 +316,8 @@ def _advise_on_turns(trial_writes: list[Write]) -> str:
     new_values = (value for write in trial_writes for value in (write.value, *write.value.args))
     if any(value.op is t.Op.APPEND or value in symbolic_draft().offset_updates for value in new_values):
         return (
-            "Loop over a slice, as in `for entry in batch[start:end]`, and append once in each turn, without `break`. "
-            "Read only the length of the list that grows, and give the epoch cache that length as its offset"
+            "Loop over a slice, as in `for entry in batch[start:end]`, and append once in each turn, as a machine's "
+            "`append` does. Move `require` and other reads of the list out of the loop, and use no `break`"
         )
     return "Let each turn assign only its own entry"
 

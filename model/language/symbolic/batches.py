@@ -7,34 +7,36 @@
 `loop_summary.py` runs one arbitrary turn, with an unknown U in each part of the state that the loop assigns, and hands
 its assignments to `summarise_batch`. Two kinds of assignment belong to a batch:
 
-- An append. The list after the loop is a `FOLD` of appends whose elements do not read the list.
-- A call of a function that has a formula for a series of calls at consecutive offsets, as Kafka's epoch cache does.
-  The function says so through `note_offset_update`.
+- One append. The list after the loop is a `FOLD` of appends whose elements do not read the list.
+- A call, with that list's length, of a function that has a formula for a series of calls at consecutive offsets.
+  Kafka's epoch cache has one, and says so through `note_offset_update`.
 
-All of them must stand under one test, which holds in consecutive turns. The length of U is then known in every turn, so
-the rest of the body may read that length. Any other read leaves U in a formula, which the caller refuses.
+They must stand under one test, which holds in consecutive turns. The length of U is then known in every turn. Any other
+read of U stays in the formula, which the caller then refuses.
 """
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable, Mapping
-from typing import Any, NamedTuple
+from functools import partial
+from typing import Any, Final, NamedTuple
 
 from tidegauge.model.language.staging.draft import symbolic_draft
 from tidegauge.model.language.symbolic import terms as t
-from tidegauge.model.language.symbolic.consecutive_turns import Turns, add, find_turns, measure_growth, subtract
 from tidegauge.model.language.symbolic.draft import Path, SymbolicDraft, Write
 from tidegauge.model.language.symbolic.loops import Loop, Span
 from tidegauge.model.language.symbolic.scalars import Value, term_of, wrap
 from tidegauge.model.language.symbolic.terms import Op, Term
 
+_add: Final = partial(t.arithmetic, Op.ADD)
+_subtract: Final = partial(t.arithmetic, Op.SUBTRACT)
+
 
 class Batch(NamedTuple):
-    """The value of each of the batch's parts after the loop, and what the lists' lengths are in an arbitrary turn."""
+    """The value of each of the batch's parts after the loop, and what a read of the length of U gives in any turn."""
 
     final_values: dict[Path, Term]
-    lengths: dict[Term, Term]
+    known_reads: dict[Term, Term]
 
 
 class _OffsetUpdate(NamedTuple):
@@ -59,32 +61,29 @@ def summarise_batch(
 ) -> Batch:
     """Summarise the parts that an arbitrary turn's `writes` extend. The result is empty if they form no batch."""
     tests, updates = _find_updates(draft, writes, unknowns)
-    if len(tests) != 1 or loop.variable.domain is not t.INTEGER:
+    list_paths = [path for path, update in updates.items() if update.op is Op.APPEND]
+    if len(tests) != 1 or len(list_paths) != 1 or loop.variable.domain is not t.INTEGER:
         return Batch({}, {})
-    (test,) = tests
-    old_values = {path: draft.read_path(before_loop, path) for path in updates}
-    # A turn can read a list's length before its own append, or after it. The latter counts one more turn.
-    length_reads = [
-        (t.length(sequence), t.length(old_values[path]), t.constant(own_turns))
-        for path, update in updates.items()
-        if update.op is Op.APPEND
-        for own_turns, sequence in enumerate((unknowns[path], t.choose(test, update, unknowns[path])))
-    ]
-    first_lengths = {read: add(old_length, own_turns) for read, old_length, own_turns in length_reads}
-    if (turns := find_turns(loop, test, first_lengths)) is None:
+    list_path = list_paths[0]
+    old_list = draft.read_path(before_loop, list_path)
+    old_length = t.length(old_list)
+    length_so_far = t.length(unknowns[list_path])
+    if (turns := _find_turns(loop, tests.pop(), length_so_far, old_length)) is None:
         return Batch({}, {})
-    lengths = {
-        read: add(old_length, turns.count_before(add(loop.variable, own_turns)))
-        for read, old_length, own_turns in length_reads
-    }
-    series = _Series(loop, turns, first_lengths, lengths)
-    final_values = {}
+    has_turns, appending = turns
+    first, end = appending.over.args
+    earlier_count = t.arithmetic(Op.MAXIMUM, _subtract(t.arithmetic(Op.MINIMUM, loop.variable, end), first), t.ZERO)
+    known_reads = {length_so_far: _add(old_length, t.choose(has_turns, earlier_count, t.ZERO))}
+    _, element = updates.pop(list_path).args
+    list_so_far = t.node(Op.SO_FAR, old_list.domain, loop.variable, value="list")
+    step = t.node(Op.APPEND, old_list.domain, list_so_far, t.substitute(element, known_reads))
+    final_values = {list_path: t.choose(has_turns, appending.closed(Op.FOLD, step.domain, step, old_list), old_list)}
     for path, update in updates.items():
-        repeat = series.repeat_append if update.op is Op.APPEND else series.repeat_offset_update
-        if (value := repeat(update, old_values[path])) is None:
-            return Batch({}, {})
-        final_values[path] = t.choose(turns.condition, value, old_values[path])
-    return Batch(final_values, lengths)
+        call = draft.offset_updates[update]
+        if term_of(call.offset) is length_so_far:
+            old_value = draft.read_path(before_loop, path)
+            final_values[path] = t.choose(has_turns, _repeat_call(call, appending, old_value, old_length), old_value)
+    return Batch(final_values, known_reads)
 
 
 def _find_updates(
@@ -107,54 +106,39 @@ def _find_updates(
     return tests, updates
 
 
-class _Series(NamedTuple):
-    """The turns of a batch, with the lists' lengths in its first turn and in an arbitrary turn."""
-
-    loop: Loop
-    turns: Turns
-    first_lengths: Mapping[Term, Term]
-    lengths: Mapping[Term, Term]
-
-    def repeat_append(self, update: Term, old_list: Term) -> Term:
-        key = self.loop.variable
-        list_so_far = t.node(Op.SO_FAR, old_list.domain, key, value="list")
-        step = t.node(Op.APPEND, old_list.domain, list_so_far, t.substitute(update.args[1], self.lengths))
-        keys = t.node(Op.RANGE, self.loop.over.domain, self.turns.first, self.turns.end)
-        return Loop(key, keys).closed(Op.FOLD, old_list.domain, step, old_list)
-
-    def repeat_offset_update(self, update: Term, old_value: Term) -> Term | None:
-        """Return the value after the last turn, or None if the offsets may be negative or not consecutive."""
-        draft = symbolic_draft()
-        key = self.loop.variable
-        _, first, end = self.turns
-        call = draft.offset_updates[update]
-        offset = term_of(call.offset)
-        start = t.substitute(offset, {key: first, **self.first_lengths})
-        growth = measure_growth(offset, key, self.first_lengths)
-        if growth is None or sum(growth) != 1 or _find_least_value(start) < 0:
+def _find_turns(loop: Loop, test: Term, length_so_far: Term, old_length: Term) -> tuple[Term, Loop] | None:
+    """Return the condition that some turn passes the test, and a loop over those turns, if they have no gaps."""
+    key = loop.variable
+    start, end = loop.over.args
+    first = start
+    conditions = []
+    for conjunct in test.args if test.op is Op.AND else (test,):
+        if key not in conjunct.free:
+            conditions.append(conjunct)
+        elif conjunct.op is Op.LESS and conjunct.args[0] is key and key not in conjunct.args[1].free:
+            end = t.arithmetic(Op.MINIMUM, end, conjunct.args[1])
+        elif conjunct.op is Op.EQUAL and {*conjunct.args} == {key, length_so_far}:
+            # The list keeps its length until the key has reached it. From then on, both grow by one in each turn.
+            first = old_length
+            conditions.append(t.compare(Op.AT_MOST, start, first))
+        else:
             return None
-        item = t.substitute(term_of(call.item), self.lengths)
-
-        def item_at(item_offset: Any) -> Any:
-            return wrap(t.substitute(item, {key: add(first, subtract(term_of(item_offset), start))}))
-
-        offsets = Span(t.node(Op.RANGE, self.loop.over.domain, start, add(start, subtract(end, first))))
-        # The audit's bounds follow the largest constant of the user's code, to which this arithmetic must not add.
-        largest = draft.largest
-        new_value = term_of(call.repeat(wrap(old_value), offsets, wrap(start), item_at))
-        draft.largest = largest
-        return new_value
+    has_turns = t.both(*conditions, t.compare(Op.LESS, first, end))
+    return has_turns, Loop(key, t.node(Op.RANGE, loop.over.domain, first, end))
 
 
-def _find_least_value(number: Term) -> float:
-    """Return a value below which the number cannot be in any state."""
-    match number.op:
-        case Op.CONSTANT:
-            return int(number.value)
-        case Op.LENGTH:
-            return 0
-        case Op.ADD:
-            return sum(map(_find_least_value, number.args))
-        case Op.MAXIMUM:
-            return max(map(_find_least_value, number.args))
-    return -math.inf
+def _repeat_call(call: _OffsetUpdate, appending: Loop, old_value: Term, start: Term) -> Term:
+    """Return the value after a call in each turn that appends. The first of them has the offset `start`."""
+    draft = symbolic_draft()
+    first, end = appending.over.args
+    item = term_of(call.item)
+
+    def item_at(offset: Any) -> Any:
+        return wrap(t.substitute(item, {appending.variable: _add(first, _subtract(term_of(offset), start))}))
+
+    offsets = Span(t.node(Op.RANGE, appending.over.domain, start, _add(start, _subtract(end, first))))
+    # The audit's bounds follow the largest constant of the user's code, to which this arithmetic must not add.
+    largest = draft.largest
+    new_value = term_of(call.repeat(wrap(old_value), offsets, wrap(start), item_at))
+    draft.largest = largest
+    return new_value

@@ -32,8 +32,8 @@ from typing import Any
 
 from tidegauge.model.language.domains import Map, Record, Set
 from tidegauge.model.language.symbolic import terms as t
-from tidegauge.model.language.symbolic.batches import summarise_batch
-from tidegauge.model.language.symbolic.draft import Check, Path, SymbolicDraft
+from tidegauge.model.language.symbolic.batches import Batch, summarise_batch
+from tidegauge.model.language.symbolic.draft import Path, SymbolicDraft, Write
 from tidegauge.model.language.symbolic.loops import Loop, quantify_loops
 from tidegauge.model.language.symbolic.scalars import every, wrap
 from tidegauge.model.language.symbolic.terms import Op, Term
@@ -74,7 +74,7 @@ def run_turns(
         restore()
         return False
     batch = summarise_batch(draft, loop, draft.writes[write_count + len(replacing_writes) :], unknowns, before_loop)
-    known_reads = _resolve_reads_at_own_key(draft, key, unknowns, before_loop) | batch.lengths
+    known_reads = _resolve_reads_at_own_key(draft, key, unknowns, before_loop) | batch.known_reads
     other_paths = [path for path in paths if path not in batch.final_values]
     values_after_turn = {path: t.substitute(draft.read_path(draft.state, path), known_reads) for path in other_paths}
     new_checks = draft.checks[check_count:]
@@ -90,14 +90,25 @@ def run_turns(
     # An unknown that is left means that a turn depends on an earlier turn.
     if any(term.op is Op.SO_FAR and term.value in unknowns for term in t.walk([*conditions, *final_values.values()])):
         return False
-    _apply_conditions(draft, loop, conditions, new_checks, is_batch=bool(batch.final_values))
+    # Apply the summary. The guard and the checks must hold in every turn.
+    loop_guard, *check_conditions = (quantify_loops(Op.ALL, [loop], condition) for condition in conditions)
+    if batch.final_values and loop_guard is not t.TRUE:  # it could stop the loop before the list overflows
+        return False
+    draft.checks += [check._replace(holds=holds) for check, holds in zip(new_checks, check_conditions, strict=True)]
+    draft.require(wrap(loop_guard))
+    _write_parts(draft, final_values, first_writes, batch)
+    return True
+
+
+def _write_parts(draft: SymbolicDraft, final_values: dict[Path, Term], first_writes: list[Write], batch: Batch) -> None:
+    """Assign each part its value after the loop. `first_writes` are those of the body's first run."""
+    replacing_writes = [write for write in first_writes if write.replaces is not t.FALSE]
     # For the code after the loop, a part of a batch is replaced once, by its final value.
     draft.writes += [write for write in replacing_writes if write.path not in batch.final_values]
     replaced_paths = batch.final_values.keys() & {write.path for write in replacing_writes}
     for path, final_value in final_values.items():
         touched = tuple(other for write in first_writes for other in write.touched if other[: len(path)] == path)
         draft.write(path, final_value, replaces=path in replaced_paths, touched=touched)
-    return True
 
 
 def _find_parts(draft: SymbolicDraft, key: Term, assigned_paths: list[Path]) -> list[Path]:
@@ -108,21 +119,6 @@ def _find_parts(draft: SymbolicDraft, key: Term, assigned_paths: list[Path]) -> 
     if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):
         return _outermost_prefixes(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
     return paths
-
-
-def _apply_conditions(
-    draft: SymbolicDraft, loop: Loop, conditions: list[Term], checks: list[Check], is_batch: bool
-) -> None:
-    """Require a turn's guard and its checks in every turn. `conditions` has their formulas, the guard first."""
-    guard, *check_conditions = conditions
-    is_reached = t.TRUE
-    if is_batch:
-        # `require(not log.is_full)` ends the step, so the later turns cannot overflow the list.
-        earlier = draft.opened(t.node(Op.RANGE, loop.over.domain, loop.over.args[0], loop.variable), None)
-        is_reached = quantify_loops(Op.ALL, [earlier], t.substitute(guard, {loop.variable: earlier.variable}))
-    for check, holds in zip(checks, check_conditions, strict=True):
-        draft.checks.append(check._replace(holds=quantify_loops(Op.ALL, [loop], t.implies(is_reached, holds))))
-    draft.require(wrap(quantify_loops(Op.ALL, [loop], guard)))
 
 
 def _resolve_reads_at_own_key(

@@ -5,7 +5,6 @@ from copy import deepcopy
 
 import pytest
 from plain_programs import (
-    DISABLED,
     RAISES,
     SIZE,
     codes,
@@ -14,7 +13,6 @@ from plain_programs import (
     loaded,
     program,
     random_value,
-    require,
     with_bounds,
 )
 from symbolic_values import Meaning
@@ -26,6 +24,8 @@ from tidegauge.checker.core.prove.all_sizes.trees import LENGTH
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.symbolic import Form, Op, Refused, bound, term_of
 from tidegauge.model.language.symbolic import terms as t
+from tidegauge.model.language.symbolic.batches import summarise_batch
+from tidegauge.model.language.symbolic.draft import SymbolicDraft
 from tidegauge.model.language.symbolic.loops import Loop
 from tidegauge.model.plain import Bool, Dict, Map, Range, Record, Scalarset, Sequence, Set, action, protocol
 from tidegauge.model.runtime import truncation
@@ -87,16 +87,14 @@ def compare(body, folder, states=80):
     step = stage_for_all_sizes(body, folder)
     staged = protocol("p", variables=whole.fields, actions=[load_action(body, folder)])
     exec(APPEND + program(body), names := {})
-    names.update(require=require, copy_of=deepcopy, assigned=truncation.assigned)
+    names.update(copy_of=deepcopy, assigned=truncation.assigned)
     rng = random.Random(0)
     results = []
     for _ in range(states):
         before = codes(whole, state := make_state(whole, rng))
         results.append(in_python(names["act"], whole, state))
         assert for_all_sizes(step, whole, before) == results[-1], f"all sizes: {before}\n{body}"
-        # Within bounds, a later `require` that fails may hide an overflow.
-        allowed = (RAISES, DISABLED) if results[-1] == RAISES and "require" in body else results[-1:]
-        assert with_bounds(staged, Meaning({}).cells(whole, before)) in allowed, f"bounded: {before}\n{body}"
+        assert with_bounds(staged, Meaning({}).cells(whole, before)) == results[-1], f"bounded: {before}\n{body}"
     return results
 
 
@@ -123,33 +121,23 @@ ACCEPTED = {
     "extend-by-records": "s.entries.extend(s.sent[s.n :])\ns.flag = s.entries == s.sent",
     "extend-by-none": "s.log.extend(s.batch if s.flag else None)",
     "extend-twice": "s.log.extend(s.batch[:1])\ns.log.extend(s.log[s.n :])\ns.out = len(s.log)",
-    "extend-then-index": "start = len(s.log)\ns.log.extend(s.batch)\n"
-    + loop("s.cache = assigned(s.cache, x, at)", over="at, x in enumerate(s.batch, start)"),
     "plain": loop("append(s, x)", over="x in s.batch"),
     "the-rest": loop("append(s, x)", over="x in s.batch[len(s.log) :]"),
     "indexed": loop("if at == len(s.log): append(s, s.batch[at])", over="at in range(len(s.batch))"),
     "from-the-log-end": loop("append(s, s.batch[at])", over="at in range(len(s.log), len(s.batch))"),
     "beyond-the-batch": loop("append(s, s.batch[at])", over="at in range(s.n - 1, s.m + 1)"),
-    "shifted": loop("if s.n + at == len(s.log): append(s, x)"),
-    "skips-what-it-has": loop("if at < len(s.log): continue", "append(s, x)"),
-    "between-limits": loop("if s.n <= at < s.m + 1 and s.flag: append(s, x)"),
-    "up-to-a-length": loop("if at >= s.m and len(s.log) <= s.n: append(s, x)"),
+    "starts-beyond-the-log-end": loop("if len(s.log) == at: append(s, s.n)", over="at in range(s.n, s.m + 1)"),
+    "below-a-limit": loop("if at < s.m and s.flag: append(s, x)"),
     "under-an-if": "if s.flag:\n    for x in s.batch: append(s, x)",
     "every-offset": loop("append(s, at)", over=OFFSETS),
     "one-epoch": loop("append(s, s.n)"),
-    "no-epoch": loop("s.cache = assigned(s.cache, x - 1, at)"),
-    "cache-after-append": loop("s.log.append(x)", "s.cache = assigned(s.cache, x, len(s.log) - 1)"),
-    "two-lists": loop("if at >= len(s.log):", "    s.other.append(len(s.log) - at)", "    s.log.append(x)"),
+    "no-epoch": loop("s.cache = assigned(s.cache, x - 1, len(s.log))", "s.log.append(x)"),
     "backwards-by-index": loop("append(s, s.batch[len(s.batch) - 1 - at])"),
     "up-to-a-found-item": "end = next((at for at, x in enumerate(s.batch) if x == s.n), len(s.batch))\n"
     + loop("append(s, x)", over="x in s.batch[:end]"),
-    "reads-the-length": loop("if at == len(s.log): append(s, x)", "s.out = len(s.log)"),
-    "reads-the-length-unchanged": loop("if s.flag: s.log.append(x)", "s.out = len(s.log)"),
-    "reads-the-length-before": loop("s.out = len(s.log)", "if s.n <= at < s.m: append(s, x)"),
+    "appends-the-length": loop("s.log.append(min(len(s.log), x))"),
+    "reads-the-length": loop("s.out = len(s.log)", "if at < s.m and s.flag: append(s, x)"),
     "counts": loop("append(s, x)", "s.out += 1"),
-    "requires-room": loop("require(len(s.log) < 2, x != s.n)", "append(s, x)"),
-    "requires-no-full-log": loop("require(len(s.log) != 3)", "append(s, x)"),
-    "overflows-before-its-guard": loop("require(at < 2)", "append(s, x)"),
     "keeps-the-old-cache": "old = s.cache\n" + loop("append(s, x)") + "\ns.flag = s.n in old",
     "sees-the-new-log": "log = s.log\n" + loop("append(s, x)") + "\ns.out = len(log)",
 }
@@ -167,9 +155,9 @@ def test_a_batch_that_overflows_is_a_model_error(name, tmp_path):
 
 
 AUDITED = {
-    **{name: ACCEPTED[name] for name in ("plain", "indexed", "extend-by-records", "extend-then-index", "no-epoch")},
+    **{name: ACCEPTED[name] for name in ("plain", "indexed", "extend-by-records", "no-epoch")},
     # CPython's `assigned` would store such an epoch, so only the two stagings can be compared.
-    "too-large-an-epoch": loop("s.cache = assigned(s.cache, x + 1, at + len(s.log))"),
+    "too-large-an-epoch": loop("s.cache = assigned(s.cache, x + 1, len(s.log))", "s.log.append(x)"),
 }
 
 
@@ -181,13 +169,14 @@ def test_both_stagings_agree_in_every_state(name, tmp_path):
 
 REFUSED = {
     "gaps": loop("if x != s.n: append(s, x)"),
-    "a-comparison-with-the-item": loop("if at <= x: append(s, x)"),
+    "a-comparison-with-the-item": loop("if at < x: append(s, x)"),
+    "a-limit-on-the-length": loop("if len(s.log) < s.n: append(s, x)"),
     "every-other-turn": loop("if at + at == len(s.log): append(s, x)"),
     "twice-in-a-turn": loop("s.log.append(x)", "s.log.append(x)"),
     "truncates-first": loop("del s.log[1:]", "s.log.append(x)"),
-    "two-tests": loop("if at > 0: s.log.append(x)", "if at < 2: s.other.append(x)"),
-    "a-fallback": loop("s.cache = assigned(s.cache, 0, at) if s.flag else assigned(s.cache, 1, 0)", over=OFFSETS),
-    "copies-a-growing-list": loop("s.other.append(0)", "s.log = s.other", over=OFFSETS),
+    "two-tests": loop("if at < 1: s.cache = assigned(s.cache, x, len(s.log))", "s.log.append(x)"),
+    "a-fallback": "old = copy_of(s.cache)\n"
+    + loop("s.cache = assigned(s.cache, 0, len(s.log)) if s.flag else old", "if s.flag: s.log.append(0)", over=OFFSETS),
     "reads-the-list": loop("s.log.append(s.log[-1] if s.log else x)"),
     "reads-a-counter": loop("s.log.append(s.n)", "s.n += 1"),
     "reads-the-cache": loop("append(s, x)", "s.flag = s.n in s.cache"),
@@ -196,12 +185,11 @@ REFUSED = {
     "replaces-the-list": loop("s.log.append(x)", "s.log = copy_of(s.log)"),
     "replaces-another-list": loop("s.log.append(x)", "s.other = s.batch"),
     "assigns-from-below-0": loop("s.log.append(0)", "s.out = at", over="at in range(s.n - 3, s.m - 1)"),
-    "another-cache": "old = copy_of(s.cache)\n" + loop("s.cache = assigned(old, x, at)"),
-    "one-offset": loop("s.cache = assigned(s.cache, x, len(s.log))"),
-    "offsets-with-gaps": loop("s.cache = assigned(s.cache, x, at + at)"),
-    "offsets-from-the-batch": loop("s.cache = assigned(s.cache, 0, at + max(x, 0))"),
-    "a-negative-offset": loop("s.cache = assigned(s.cache, x, at - 1)"),
-    "an-offset-that-may-be-negative": loop("s.cache = assigned(s.cache, x, at + s.out)"),
+    "another-cache": "old = copy_of(s.cache)\n" + loop("s.cache = assigned(old, x, len(s.log))", "s.log.append(x)"),
+    "another-offset": loop("s.log.append(x)", "s.cache = assigned(s.cache, x, s.n)"),
+    "no-list": loop("s.cache = assigned(s.cache, x, at)"),
+    "two-lists": loop("s.log.append(x)", "s.other.append(x)"),
+    "a-guard": loop("require(len(s.log) != 3)", "append(s, x)"),
     "extend-with-gaps": "s.log.extend([x for x in s.batch if x != s.n])",
     "extend-in-reverse": "s.log.extend(list(reversed(s.batch)))",
     "extend-in-a-loop": loop("s.log.extend(s.other)"),
@@ -223,7 +211,7 @@ def test_a_cache_whose_epochs_do_not_start_at_0_is_refused(tmp_path):
         return variables(size) | {"cache": Dict(Range(2, size + 1), Range(0, size))}
 
     with pytest.raises(Refused):
-        stage_for_all_sizes(loop("s.cache = assigned(s.cache, x + 2, at)"), tmp_path, shifted)
+        stage_for_all_sizes(loop("append(s, x + 2)"), tmp_path, shifted)
 
 
 def test_a_loop_over_any_number_of_replicas_cannot_append(tmp_path):
@@ -239,6 +227,16 @@ def test_an_iterator_is_refused_since_python_would_run_it_between_appends(values
     with pytest.raises(ModelError) as error:
         protocol("p", variables=variables(SIZE), actions=[load_action(f"s.log.extend({values})", tmp_path)])
     assert "list(" in error.value.instead
+
+
+def test_an_append_to_another_list_is_no_batch():
+    domain = Sequence(Range(0, 9), 9)
+    draft = SymbolicDraft(t.lowest(Record(log=domain)), {}, set())
+    turns = draft.opened(t.node(Op.RANGE, Set(t.INTEGER), t.ZERO, term_of(bound("size", 1))), None)
+    before_loop = draft.state
+    draft.write(("log",), t.node(Op.APPEND, domain, t.lowest(domain), t.ZERO))
+    unknowns = {("log",): t.node(Op.SO_FAR, domain, turns.variable, value=("log",))}
+    assert not summarise_batch(draft, turns, draft.writes, unknowns, before_loop).final_values
 
 
 def lower_fold(make_step, end):
@@ -277,18 +275,18 @@ def test_a_batch_adds_no_constant_to_those_of_the_code(tmp_path):
 
 def make_random_loop(rng):
     def make_number():
-        return rng.choice(("at", "at", "at + s.n", "at - 1", "len(s.log)", "len(s.log)", "len(s.other)", "s.m", "x"))
+        return rng.choice(("at", "at", "at + s.n", "len(s.log)", "len(s.log)", "s.m", "x"))
 
     def make_test():
-        comparison = f"{make_number()} {rng.choice(('==', '<', '<=', '>', '>=', '!='))} {make_number()}"
-        return rng.choice((comparison, comparison, f"not {comparison}", "s.flag"))
+        comparison = f"{make_number()} {rng.choice(('==', '<', '<=', '>', '!='))} {make_number()}"
+        return rng.choice((comparison, "at == len(s.log)", f"at < {make_number()}", "s.flag"))
 
     test = " and ".join(make_test() for _ in range(rng.randint(1, 2)))
-    effects = ["append(s, x)", *rng.sample(("s.other.append(x)", "s.out = len(s.log)", f"require({make_test()})"), 1)]
+    effects = ["append(s, x)", rng.choice(("pass", "s.out = len(s.log)", f"assert {make_test()}"))]
     rng.shuffle(effects)
-    last_line = rng.choice(("pass", "pass", "s.out = len(s.log) - at", f"require({make_test()})"))
+    first_line = rng.choice(("pass", "s.out = len(s.log) - at"))
     items = rng.choice(("s.batch", "s.batch[s.n - 1 :]", "s.batch[len(s.log) : s.m + 2]"))
-    return loop(f"if {test}: {'; '.join(effects)}", last_line, over=f"at, x in enumerate({items})")
+    return loop(first_line, f"if {test}: {'; '.join(effects)}", over=f"at, x in enumerate({items})")
 
 
 @pytest.mark.slow
