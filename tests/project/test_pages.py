@@ -82,7 +82,7 @@ def test_the_readme_or_the_index_about_kafka_links_to_every_page_of_the_manual()
 
 
 def test_the_readme_of_the_full_model_links_to_each_of_its_pages() -> None:
-    folder = ROOT / "model/kafka"
+    folder = ROOT / "model/study"
     linked = {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
     assert set(folder.glob("docs/*.md")) <= linked
 
