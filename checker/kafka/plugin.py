@@ -34,9 +34,10 @@ def _make_traits(source: ProtocolSource) -> Traits:
         return PolicyTraits(source) if isinstance(source, PolicySource) else MachineTraits(source)
     if isinstance(source, UserSource) and not source._mentions(_FULL_MODEL):
         return Traits(source)
+    from tidegauge.checker.study.spec.source import KafkaSource
     from tidegauge.checker.study.spec.traits import CustomTraits, KafkaTraits
 
-    return CustomTraits(source) if isinstance(source, UserSource) else KafkaTraits(source)
+    return KafkaTraits(source) if isinstance(source, KafkaSource) else CustomTraits(source)
 
 
 def _read_variant(table: Table) -> ProtocolSource:

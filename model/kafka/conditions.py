@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any, Final
 
-from tidegauge.model.kafka.layout import layout
+from tidegauge.model.kafka.layout import layout, rules
 from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State
-from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, maximum, minimum
-from tidegauge.model.language.values.sizeless import key_count
+from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, implies, maximum, minimum
+from tidegauge.model.language.values.sizeless import key_count, listed
 
 
 def holds_the_same(one: ReplicaState, other: ReplicaState, offset: Number | int) -> Truth:
@@ -133,3 +134,39 @@ HELPERS: Final = {
     function.__name__: function
     for function in (follows, holds_the_same, is_active, is_true_leader, presumes_leadership)
 }
+
+
+def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
+    """Return pairs of a value to examine and the condition under which it applies, for an optional offset or record.
+
+    Usually one pair will do: the variable itself, provided that it is set. With deletion, each possible constant gets a
+    pair, as in `[(0, value == 0), (1, value == 1)]`.
+    """
+    if layout.excuses_deleted:
+        return listed(lambda case: (case, value == case), values)  # the rules of deletion take constants
+    return [(value, value.is_some)]
+
+
+def keeps(state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
+    """The record is in the replica's log, at this offset."""
+    log = state.replicas[replica].log
+    if layout.excuses_deleted:  # A record that was deleted on purpose is exempt.
+        holds = rules.is_stored(state, replica, offset) & (log[offset].id == record)
+        return any_of(rules._may_lack(state, replica, offset, record), holds)
+    return log.has(offset) & (log[offset].id == record)
+
+
+def agree_at(state: State, one: Replica, other: Replica, offset: int) -> Truth:
+    """Both replicas hold the same record at this offset."""
+    if layout.excuses_deleted:
+        # Any deletion on purpose is exempt, as a lagging replica may have fetched a gap and not yet its cause.
+        log = state.replicas[one].log
+        other_log = state.replicas[other].log
+        in_log = rules.is_stored(state, one, offset)
+        in_other_log = rules.is_stored(state, other, offset)
+        return all_of(
+            implies(in_log & in_other_log, log[offset] == other_log[offset]),
+            implies(in_log & ~in_other_log, state.deleted_records.has(log[offset].id)),
+            implies(in_other_log & ~in_log, state.deleted_records.has(other_log[offset].id)),
+        )
+    return holds_the_same(state.replicas[one], state.replicas[other], offset)

@@ -1,55 +1,17 @@
 """What every design must guarantee: `Durability` and `Agreement`, and with storage two facts about offsets.
 
 Each function turns a symbolic state into a formula. `state.acknowledged[record]` is the offset at which a record was
-acknowledged, if it was, and the keys of `state.visible` are all the offsets. `keeps` says that a replica has a record.
+acknowledged, if it was, and the keys of `state.visible` are all the offsets.
+`keeps`, in `conditions.py`, says that a replica has a record.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
-from tidegauge.model.kafka.conditions import holds_the_same, is_true_leader
-from tidegauge.model.kafka.layout import layout, rules
+from tidegauge.model.kafka.conditions import agree_at, cases, is_true_leader, keeps
 from tidegauge.model.kafka.situations import DIVERGENCE, LOSS
 from tidegauge.model.kafka.state import Replica, State
-from tidegauge.model.language import Number, Truth, all_of, any_of, implies, invariant, reachable
-from tidegauge.model.language.values.sizeless import all_pairs, listed
-
-
-def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
-    """Return pairs of a value to examine and the condition under which it applies, for an optional offset or record.
-
-    Usually one pair will do: the variable itself, provided that it is set. With deletion, each possible constant gets a
-    pair, as in `[(0, value == 0), (1, value == 1)]`.
-    """
-    if layout.excuses_deleted:
-        return listed(lambda case: (case, value == case), values)  # the rules of deletion take constants
-    return [(value, value.is_some)]
-
-
-def keeps(state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
-    """The record is in the replica's log, at this offset."""
-    log = state.replicas[replica].log
-    if layout.excuses_deleted:  # A record that was deleted on purpose is exempt.
-        holds = rules.is_stored(state, replica, offset) & (log[offset].id == record)
-        return any_of(rules._may_lack(state, replica, offset, record), holds)
-    return log.has(offset) & (log[offset].id == record)
-
-
-def agree_at(state: State, one: Replica, other: Replica, offset: int) -> Truth:
-    """Both replicas hold the same record at this offset."""
-    if layout.excuses_deleted:
-        # Any deletion on purpose is exempt, as a lagging replica may have fetched a gap and not yet its cause.
-        log = state.replicas[one].log
-        other_log = state.replicas[other].log
-        in_log = rules.is_stored(state, one, offset)
-        in_other_log = rules.is_stored(state, other, offset)
-        return all_of(
-            implies(in_log & in_other_log, log[offset] == other_log[offset]),
-            implies(in_log & ~in_other_log, state.deleted_records.has(log[offset].id)),
-            implies(in_other_log & ~in_log, state.deleted_records.has(other_log[offset].id)),
-        )
-    return holds_the_same(state.replicas[one], state.replicas[other], offset)
+from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, reachable
+from tidegauge.model.language.values.sizeless import all_pairs
 
 
 @invariant(exercised_by=LOSS)

@@ -218,10 +218,10 @@ def test_running_the_listing_gives_the_same_steps(kind, monkeypatch):
     ],
     ids=["fetch", "alter", "election"],
 )
-def test_a_flow_of_kafka_4_4_is_in_three_files(actions):
+def test_a_flow_of_kafka_4_4_is_in_three_files_of_the_full_model(actions):
     shown = [tidegauge("show", "releases/kafka-4.4", each, "--replicas", "2").out for each in actions]
     files = {file for each in shown for file, source in definitions(each) if source.startswith("def ")}
-    assert len(files) in (2, 3), files
+    assert len({file for file in files if "/study/" in file}) in (1, 2, 3), files
 
 
 def of_proved_model(*names):

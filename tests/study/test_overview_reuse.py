@@ -8,7 +8,6 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 
 from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.base.shipped_files import counterexamples_folder
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.core.result.outcome import unfinished
@@ -84,8 +83,8 @@ def test_a_policy_is_searched_although_it_has_a_stored_trace_and_no_inconclusive
 )
 def test_without_a_valid_trace_the_release_is_searched(damage, monkeypatch, searched):
     if damage:
-        Path(STORED).write_text(json.dumps(damage(json.loads((counterexamples_folder() / STORED).read_text()))))
-    monkeypatch.setattr(checks, "counterexamples_folder", Path)
+        Path(STORED).write_text(json.dumps(damage(json.loads(trace_path(Path(STORED).stem).read_text()))))
+    monkeypatch.setattr(checks, "locate_counterexamples", lambda _: Path())
     checks.replay_or_check(load_spec("strong/release-loses"), DEFAULTS, SILENT)
     assert searched == ["strong/release-loses"]
 

@@ -5,12 +5,12 @@ The specs of the full model that have the same names ask the same questions, as 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from tidegauge.checker.kafka.machine.originals.description import MACHINE_POLICY, MAIN_INVARIANTS, MAIN_WITNESS
-from tidegauge.checker.kafka.machine.originals.small import SMALL
+from tidegauge.checker.kafka.machine.originals.small import IDLE_WITHOUT_REQUESTS, SMALL
 from tidegauge.checker.kafka.machine.policy_source import PolicySource, make_policy_source
 from tidegauge.checker.kafka.policy import POLICIES, swap_policy
 from tidegauge.checker.options import AUTO
@@ -40,7 +40,7 @@ class _ShippedPolicy(NamedTuple):
     notes: str = ""
     #: The steps of the shortest counterexamples to `Durability` and `Agreement`. A safe policy has none.
     lengths: tuple[int, int] | None = None
-    idle_action: str = "fetch_out_of_range"
+    idle_actions: Sequence[str] = SMALL.idle_actions
 
 
 _SHIPPED: Final = {
@@ -49,14 +49,14 @@ _SHIPPED: Final = {
         "KIP-101, motivation",
         "A follower keeps its uncommitted records and is counted as holding those of the new leader.",
         (9, 9),
-        "ask_and_truncate",
+        IDLE_WITHOUT_REQUESTS,
     ),
     "high-watermark": _ShippedPolicy(
         "Followers truncate to their high watermark",
         "before KIP-101",
         "A follower's high watermark lags the leader's, so it truncates committed records.",
         (10, 15),
-        "ask_and_truncate",
+        IDLE_WITHOUT_REQUESTS,
     ),
     "kip-101": _ShippedPolicy(
         "Followers truncate to the leader's end offset for their last epoch",
@@ -98,7 +98,7 @@ def _build_shipped_spec(name: str) -> Spec:
         written_source=source,
         invariants=MAIN_INVARIANTS,
         reachable=(MAIN_WITNESS,),
-        never_enabled=(shipped.idle_action,),
+        never_enabled=tuple(shipped.idle_actions),
         expect={name: Expectation(steps) for name, steps in zip(MAIN_INVARIANTS, lengths, strict=True)},
         document=Document(POLICIES[name], lines={("never_enabled",): place, ("bounds", "replicas"): place}),
         method=AUTO,

@@ -24,8 +24,8 @@ from functools import partial
 from itertools import combinations, pairwise
 from typing import Final
 
-from tidegauge.model.kafka.conditions import is_true_leader, presumes_leadership
-from tidegauge.model.kafka.properties import agree_at, agreement, cases, durability, keeps, no_acknowledged_loss
+from tidegauge.model.kafka.conditions import agree_at, cases, is_true_leader, keeps, presumes_leadership
+from tidegauge.model.kafka.properties import agreement, durability, no_acknowledged_loss
 from tidegauge.model.kafka.situations import DIVERGENCE, FAILOVER
 from tidegauge.model.kafka.state import LogRecord, Replica, ReplicaState, State
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, implies, invariant, reachable

@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TypeAlias
 
-from tidegauge.model.kafka.properties import agree_at, keeps
+from tidegauge.model.kafka.conditions import agree_at, keeps
 from tidegauge.model.kafka.state import Replica, ReplicaState, State
 from tidegauge.model.language import Number, Truth, all_of, implies
 from tidegauge.model.study.extension.context import features, rules

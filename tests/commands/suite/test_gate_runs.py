@@ -104,7 +104,7 @@ def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
 
 @pytest.mark.slow
 def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
-    loading = "from tidegauge.model.study.extension.loader import load_policy\n"
+    loading = "from tidegauge.model.kafka.truncation.loading import load_policy\n"
     loading += "def install(model): model.rules['truncation_policy'] = load_policy('my_policy.py')\n"
     written("loading.py", loading)
     written("my_policy.py", POLICY)

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
 MECHANISM = """
-from tidegauge.model.study.extension.loader import load_policy
+from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.language import require
 def install(model):
     def leads(state, leader):

@@ -76,7 +76,7 @@ def test_a_mechanism_is_staged_again_after_an_edit_of_a_policy_that_it_loads():
     policy += "def cut(own_cache, log_end, high_watermark, answer): return Cut({}, True)"
     Path("policy.py").write_text(policy.format("high_watermark"), encoding="utf-8")
     mine = spec(
-        "from tidegauge.model.study.extension.loader import load_policy\n"
+        "from tidegauge.model.kafka.truncation.loading import load_policy\n"
         "def install(model): model.rules['truncation_policy'] = load_policy('policy.py')"
     )
     before = mine.protocol().content_hash

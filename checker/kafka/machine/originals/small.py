@@ -52,6 +52,8 @@ _VARIABLES: Final = {
 }
 
 FETCHES: Final = ("fetch_diverging", "fetch_record", "fetch_nothing", "fetch_out_of_range")
+#: The actions that never run under a policy whose followers do not ask their leader.
+IDLE_WITHOUT_REQUESTS: Final = ("ask_and_truncate",)
 PROPOSALS: Final = ("propose_shrink", "propose_expansion")
 #: The actions that the machine with late messages has too, in the same roles.
 SHARED_ACTIONS: Final = {

@@ -276,7 +276,7 @@ def assess_pages(found: Assessment) -> dict[str, str]:
     ]
     notes = [text for text, _ in _list_conclusions(found)]
     index = filled(
-        "operations/assess/report.html",
+        "study/operations/assess/report.html",
         sign=SIGN,
         title=_report_title(found),
         columns=scenario_names(found),

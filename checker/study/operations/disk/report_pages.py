@@ -41,7 +41,7 @@ def disk_pages(findings: Findings, verified: bool, everything: bool = False) -> 
     shown_partitions = worth_telling(findings, everything)[:MAX_DETAILED]
     pictures = {diagnosis.name: _draw_partition(diagnosis) for diagnosis in shown_partitions if diagnosis.partition}
     page = filled(
-        "operations/disk/report_pages.html",
+        "study/operations/disk/report_pages.html",
         sign=SIGN,
         summary=counts_text(findings),
         sections=list(sections(findings, full=True)),

@@ -10,8 +10,8 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
-from tidegauge.model.kafka.conditions import is_true_leader, presumes_leadership
-from tidegauge.model.kafka.properties import agree_at, no_acknowledged_loss
+from tidegauge.model.kafka.conditions import agree_at, is_true_leader, presumes_leadership
+from tidegauge.model.kafka.properties import no_acknowledged_loss
 from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, minimum
 from tidegauge.model.language.values.sizeless import all_pairs, listed, numbered
