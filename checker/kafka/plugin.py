@@ -6,7 +6,6 @@ model are imported late, so that a check of one does not load the other.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
@@ -21,8 +20,6 @@ from tidegauge.checker.spec.user_protocol import UserSource
 
 #: The variant that a trace of a truncation policy names.
 _SMALL_MACHINE: Final = "small 1"
-#: A protocol of one's own may build on the full model, which it must then import.
-_FULL_MODEL: Final = re.compile(rb"\bmodel\.(kafka|study)\b")
 
 
 def _make_traits(source: ProtocolSource) -> Traits:
@@ -32,7 +29,7 @@ def _make_traits(source: ProtocolSource) -> Traits:
         from tidegauge.checker.kafka.machine.traits import MachineTraits
 
         return PolicyTraits(source) if isinstance(source, PolicySource) else MachineTraits(source)
-    if isinstance(source, UserSource) and not source._mentions(_FULL_MODEL):
+    if isinstance(source, UserSource) and not source._may_use_full_model():
         return Traits(source)
     from tidegauge.checker.study.spec.source import KafkaSource
     from tidegauge.checker.study.spec.traits import CustomTraits, KafkaTraits

@@ -36,6 +36,9 @@ class StagedSource(UserSource):
         assert self.staged is not None
         return self.staged
 
+    def _may_use_full_model(self) -> bool:
+        return bool(self.protocol()._context)  # which has the features
+
     def _file_globals(self, _staged: Protocol) -> dict[str, Any]:
         return {}
 
