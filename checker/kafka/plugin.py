@@ -8,18 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.choice import ShippedModel, register
-from tidegauge.checker.spec.keys import VARIANT
+from tidegauge.checker.spec.keys import POLICY_VARIANT, VARIANT
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.traits import Traits
 from tidegauge.checker.spec.user_protocol import UserSource
 
 #: The variant that a trace of a truncation policy names.
-_SMALL_MACHINE: Final = "small 1"
 
 
 def _make_traits(source: ProtocolSource) -> Traits:
@@ -44,7 +43,7 @@ def _read_variant(table: Table) -> ProtocolSource:
 
 
 def _find_spec_of_trace(name: str, variant: object) -> Spec | None:
-    if variant == _SMALL_MACHINE:
+    if variant == POLICY_VARIANT:
         from tidegauge.checker.kafka.machine.policy_specs import find_spec_of_trace
 
         return find_spec_of_trace(name)
@@ -52,7 +51,7 @@ def _find_spec_of_trace(name: str, variant: object) -> Spec | None:
 
 
 def _read_source_of_trace(document: Mapping[str, Any], code: Sequence[Path], policy: Path | None) -> ProtocolSource:
-    if document.get(VARIANT) == _SMALL_MACHINE:
+    if document.get(VARIANT) == POLICY_VARIANT:
         from tidegauge.checker.kafka.machine.policy_specs import read_source_of_trace
 
         return read_source_of_trace(document, policy)

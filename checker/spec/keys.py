@@ -43,3 +43,4 @@ ELECTION: Final = "election"
 CONTROLLER_STATE: Final = "quorum"
 #: `ACTION:third-party` accepts every use that an action makes of parties that it does not ask.
 THIRD_PARTY: Final = "third-party"
+POLICY_VARIANT: Final = "small 1"  # the variant in a trace of `check --policy`, which runs on that machine

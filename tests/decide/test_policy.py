@@ -278,3 +278,14 @@ def test_a_safe_policy_is_proved_for_any_cluster_unless_a_bound_is_given(name):
     assert (code, found["Recoverability"]["scope"]["records"]) == (0, "unbounded")
     assert found["Durability"]["any_cluster"] is found["Agreement"]["any_cluster"] is True
     assert "unbounded" not in tidegauge("check", "--policy", name, "--epochs=8", "--workers=1", "--json=-").out
+
+
+@pytest.mark.slow
+def test_a_trace_of_a_policy_opens_with_a_spec_that_names_the_policy():
+    _, found = checked("at_most_two.py")
+    Path("mine.toml").write_text('extends = "strong/policy-kip-279"\n[features]\ntruncation = "at_most_two.py"\n')
+    assert tidegauge("export", found["Durability"]["trace"], "--spec", "mine.toml", "-o", "own.svg").code == 0
+    _, found = checked("kip-101")
+    trace = found["Durability"]["trace"]
+    assert tidegauge("export", trace, "--spec", POLICIES["kip-101"], "-o", "shipped.svg").code == 0
+    assert tidegauge("export", trace, "--spec", "examples/lock-service", "-o", "other.svg").code == 2

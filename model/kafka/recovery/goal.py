@@ -1,7 +1,8 @@
 """Says what a recovered partition is, as conditions on one state. Verdicts on `Recoverability` rely on this file.
 
 It uses only the modelling language, so the same code is staged at fixed bounds and for all sizes. That the leader also
-accepts a write is a condition on the protocol's steps, which each staging adds.
+accepts a write is a condition on the protocol's steps, which each staging adds: `recoverability.py` at fixed bounds,
+and the checker's `kafka/machine/proofs/recovery_question.py` for all sizes.
 """
 
 from __future__ import annotations

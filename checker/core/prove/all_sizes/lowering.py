@@ -429,7 +429,7 @@ class Lowering:
         _, step, start = fold.args
         results_so_far = [term for term in walk([step]) if term.op is Op.SO_FAR and term.args[0] is fold.value]
         is_append = step.op is Op.APPEND and step.args[0] in results_so_far
-        if not is_append or step.args[0] in walk(step.args[1:]):
+        if not is_append or fold.args[0].op is not Op.RANGE or step.args[0] in walk(step.args[1:]):
             raise unsupported_error("a loop over a bound whose turns depend on each other")
         sequence = self(start, bindings)
         length = sequence[LENGTH]
