@@ -5,8 +5,8 @@ Sentences, pictures, graphs and the explorer all read this list. No verdict depe
 Suppose that step 2 puts a vote from A to B into such a variable, and that B handles it in step 5. The vote's content is
 a `Letter`. Its journey is a `Flight`, sent at 2 and ended at 5.
 
-A step can use a message in two ways, which both count as its arrival. It has `received` a message that is one of its
-arguments, and `read` any other message that it depends on, as when it counts votes. Neither need remove the message.
+A message arrives when a step has `received` it as an argument, or when a step of its receiver has `read` it, as in
+counting votes. Neither need remove the message. If it then arrives again or is lost, that is a further flight.
 
 A timeout sends and delivers nothing. The state keeps a request that has timed out under another kind, but the request
 keeps its flight. A response that has timed out is lost.
@@ -149,23 +149,29 @@ class MessageHistory:
     def _deliver(self, messages: Traffic, actor: str) -> None:
         for letter in (*messages.received, *messages.read):
             receiver = name_endpoint(self._protocol, letter, RECEIVER)
-            # If a step of C's only tests a message to B, the message has not arrived. That doubt does not arise if it
-            # is addressed to nobody, or if its kind has one fixed receiver, such as the controller.
-            if letter in messages.received or receiver in ("", actor) or RECEIVER in letter.kind.ends:
+            # A message to B has not arrived if the step that tests it is not known to be B's.
+            if letter in messages.received or receiver in ("", actor):
                 self._receive(letter, receiver or actor or letter.variable)
 
     def _receive(self, letter: Letter, receiver: str) -> None:
-        """End the message's flight. If an earlier step has done that, this arrival gets a flight of its own."""
-        copies = self._in_network[letter]
-        flight = copies[letter.older_copies]
-        if flight.ended is not None:
-            flight = copies[letter.older_copies] = replace(flight, left_over=flight.ended)
-            self.flights.append(flight)
+        flight = self._continue_flight(letter)
         flight.message = replace(flight.message, receiver=receiver)
         flight.ended = self._number
 
+    def _continue_flight(self, letter: Letter) -> Flight:
+        """Return the message's flight, which is a further one if an earlier step has received the message."""
+        copies = self._in_network[letter]
+        flight = copies[letter.older_copies]
+        if flight.ended is not None:
+            flight = copies[letter.older_copies] = replace(flight, ended=None, left_over=flight.ended)
+            self.flights.append(flight)
+        return flight
+
     def _remove(self, letter: Letter, messages: Traffic) -> None:
-        """Take a message out of the network. It is lost unless it has arrived."""
+        """Take a message out of the network. It is lost if the network drops it, or if it has never arrived."""
+        is_dropped = messages.fault or (letter in messages.replaced and letter not in messages.received)
+        if is_dropped and name_endpoint(self._protocol, letter, RECEIVER):
+            self._continue_flight(letter)
         flight = self._in_network[letter].pop(letter.older_copies)
         if flight.ended is None:
             flight.ended = self._number

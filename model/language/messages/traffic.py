@@ -179,18 +179,37 @@ def _has_same_effect(protocol: Protocol, step: Step, before: State, after: State
 def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
     """Name who takes a step by its `by=`, or else by the ends of its messages. Return "" if neither says.
 
-    A parameter says nothing by itself, since `grant(client)` may well be a step of the server. Only Kafka's model,
-    which lists its own messages in flight, has the convention that an action names its broker first.
+    A parameter says nothing by itself, since `grant(client)` may well be a step of the server. Nor does a test for a
+    message, which its sender may make too. Only Kafka's model, which lists its own messages in flight, has the
+    convention that an action names its broker first.
     """
     if messages.fault:
         return ""
     if actor := name_declared_actor(protocol, step):
-        return actor
-    for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER), (messages.read, RECEIVER)):
+        return _find_alias(protocol, step, messages, actor)
+    consumed = [message for message in messages.read if message in messages.removed]
+    for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER), (consumed, RECEIVER)):
         names = {name_endpoint(protocol, message, role) for message in group} - {""}
         if len(names) == 1:
             return names.pop()
     return name_first_node(protocol, step) if protocol._presentation.in_flight else ""
+
+
+def _find_alias(protocol: Protocol, step: Step, messages: Traffic, name: str) -> str:
+    """Return what messages call the step's declared actor. They may say "Server" for the class `ServerState`."""
+    actor = protocol.action_named[step.action]._by
+    kinds = (kind for network in networks(protocol.variables).values() for kind in network._kinds.values())
+    ends = {end for kind in kinds for end in kind.ends.values()}
+    if actor is None or name != actor._class_name or name in ends:
+        return name
+    ends -= {action._by._class_name for action in protocol.actions if action._by is not None}  # other actors
+    handled_kinds = (kind for action in protocol.actions if action._by is actor for kind in action._messages.values())
+    aliases = (
+        *(kind.ends.get(RECEIVER, "") for kind in handled_kinds),
+        *(end for end in sorted(ends) if protocol.variables.get(end.casefold()) is actor),
+        *(message.kind.ends.get(SENDER, "") for message in messages.sent),
+    )
+    return next((alias for alias in aliases if alias in ends), name)
 
 
 def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:

@@ -1,0 +1,90 @@
+"""A message arrives only in a step of its receiver, a loss is always drawn, and an actor has one line."""
+
+from pathlib import Path
+
+import pytest
+
+from tidegauge.checker.core.trace import WALK, replay
+from tidegauge.checker.core.trace.compact import parse_step
+from tidegauge.checker.explain.diagram import follow
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.language.sequence_diagram import Note
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+DESIGN = """
+from typing import Literal
+from tidegauge.model.plain import FullDict, Individual, Messages, MessageSet, Struct
+from tidegauge.model.plain import action, invariant, protocol, require
+
+class Node(Individual, count=2): ...
+
+class Client(Struct):
+    has_asked: bool
+
+class ServerState(Struct):
+    is_busy: bool
+
+class Request(Struct):
+    sender: Node
+    receiver: Literal["Server"]
+
+class Net(Messages):
+    request: MessageSet[Request]
+
+class State(Struct):
+    clients: FullDict[Node, Client]
+    FIELD: ServerState
+    net: Net = Net().lossy()
+
+@action(by=Client)
+def ask(state: State, me: Node) -> None:
+    state.net.request.send(Request(sender=me, receiver="Server"))
+
+@action(by=READER)
+def peek(state: State, me: Node) -> None:
+    require(state.net.request.any(sender=me))
+    state.clients[me].has_asked = True
+
+@action(by=HANDLER)
+def serve(state: State, m: Request) -> None:
+    state.net.request.discard(m)
+
+@action(by=ServerState)
+def work(state: State) -> None:
+    state.FIELD.is_busy = True
+
+@invariant
+def fine(state: State) -> bool:
+    return True
+
+design = protocol("design", variables=State, actions=[ask, peek, serve, work], invariants=[fine])
+"""
+
+
+def draw(*steps, reader="Client", handler="ServerState", field="host"):
+    """Return each message's last step and fate, and the lines on which the steps stand."""
+    text = DESIGN.replace("READER", reader).replace("HANDLER", handler).replace("FIELD", field)
+    Path("design.py").write_text(text, "utf-8")
+    protocol = load_spec("design.py").protocol()
+    flights, rows = follow(replay(protocol, WALK, protocol.initial[0], [parse_step(protocol, step) for step in steps]))
+    lines = [event.over for row in rows for event in row if isinstance(event, Note)]
+    return [(flight.ended, flight.fate) for flight in flights], lines
+
+
+@pytest.mark.parametrize(
+    ("reader", "line", "fates"),
+    [
+        ("Client", ("A",), [(3, "lost")]),
+        ("None", (), [(3, "lost")]),
+        ("ServerState", ("Server",), [(2, "received"), (3, "lost")]),
+    ],
+)
+def test_a_tested_message_arrives_only_for_its_receiver_and_shows_its_loss(reader, line, fates):
+    assert draw("ask(me=A)", "peek(me=A)", "lose_request(m_sender=A)", reader=reader) == (fates, [("A",), line, ()])
+
+
+@pytest.mark.parametrize(("handler", "field"), [("ServerState", "host"), ("None", "server")])
+def test_an_actor_has_the_name_that_its_messages_give_it(handler, field):
+    _, lines = draw("ask(me=A)", "serve(m_sender=A)", "work()", handler=handler, field=field)
+    assert lines == [("A",), ("Server",), ("Server",)]
