@@ -111,9 +111,11 @@ def _list_warnings(result: Result, printed: Collection[Finding]) -> _Rows:
 def _describe_work(result: Result) -> _Rows:
     outcome = result.outcome
     notes = outcome._account
-    scenario_names = [scenario.name for scenario in outcome._scenarios]
+    scenario_names: dict[str, list[str]] = {}
+    for scenario in outcome._scenarios:
+        scenario_names.setdefault(scenario.status, []).append(scenario.name)
     unchecked_names = [invariant.name for invariant in list_unchecked_properties(outcome)]
-    yield _CHECK, Fact("scenarios", f"{listed(scenario_names)} passed" if scenario_names else "")
+    yield _CHECK, Fact("scenarios", "; ".join(f"{listed(names)} {text}" for text, names in scenario_names.items()))
     # A trace is valid however it was found, so the method matters only if a shorter one may exist.
     yield _TRACE | _LONG if _may_have_shorter_trace(outcome) else _LONG, Fact("method", _describe_method(outcome))
     yield (

@@ -55,9 +55,9 @@ def show_run_in_full(spec: Spec, traces: Sequence[Trace]) -> Iterator[Block]:
 
 def show_failed_scenarios(result: Result, stored: Mapping[str, Path]) -> Iterator[Block]:
     spec = result.checked_spec
-    for name, trace, place, failure in (scenario for scenario in result.outcome._scenarios if scenario.failure):
+    for name, trace, place, failure, *_ in (scenario for scenario in result.outcome._scenarios if scenario.failure):
         yield from (GAP, Heading(f"The scenario {name} fails at {place}:"))
-        if trace.steps:
+        if trace.steps or trace.is_about_runs:
             yield from show_run(spec, [trace])
         yield Paragraph(failure, Style.BAD)
         if path := stored.get(f"scenario_{name}"):

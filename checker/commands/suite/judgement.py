@@ -68,8 +68,16 @@ def judge(spec: Spec, outcome: Outcome, findings: Findings, unreduced: Explored 
 
 
 def _judge_scenarios(outcome: Outcome) -> Iterator[Finding]:
-    for name, _, place, failure in outcome._scenarios:
-        kind, fact = (FindingKind.SCENARIO, f"fails: {failure}") if failure else (FindingKind.PASSED, "passes")
+    for name, _, place, failure, remark, is_skipped in outcome._scenarios:
+        if failure:
+            kind = FindingKind.SCENARIO
+            fact = f"fails: {failure}"
+        elif is_skipped:
+            kind = FindingKind.UNSELECTED
+            fact = f"is skipped: {remark}"
+        else:
+            kind = FindingKind.PASSED
+            fact = f"passes: {remark}" if remark else "passes"
         yield Finding(kind, f"The scenario {name} {fact}", f"scenario {name}", place)
 
 

@@ -192,6 +192,16 @@ class ScenarioResult(NamedTuple):
     trace: Trace  # as far as it got
     place: SourceLocation | None
     failure: str  # what is wrong with the line at `place`, if anything
+    remark: str = ""  # why a scenario that has not failed has tested less than it says
+    is_skipped: bool = False
+
+    @property
+    def status(self) -> str:
+        """Such as "passed", or "skipped: Durability is not selected"."""
+        if self.failure:
+            return "failed"
+        word = "skipped" if self.is_skipped else "passed"
+        return f"{word}: {self.remark}" if self.remark else word
 
 
 @dataclass(frozen=True, slots=True)

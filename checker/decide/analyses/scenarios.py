@@ -6,6 +6,7 @@ the spec expects that violation.
 
 A scenario that is a `counterexample` to a property has the steps of a bug. A fix may disable any of those steps, or
 change its effect. So such a run ends at the first disabled step, and fails only if it has violated a property by then.
+It is skipped if an option has deselected its property.
 
 The commands `check` and `gate` run the scenarios first, and a failure takes the place of the check. Scenarios need only
 the evaluator, with no search or solver, and are never cached.
@@ -13,7 +14,7 @@ the evaluator, with no search or solver, and are never cached.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
@@ -27,7 +28,7 @@ from tidegauge.checker.core.trace.reason import quote_false_condition, reason_fo
 from tidegauge.checker.core.trace.stuck import stall_at
 from tidegauge.checker.decide.analyses.scenario_steps import ScenarioStep
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.keys import COUNTEREXAMPLE, SCENARIOS
 from tidegauge.checker.spec.one_line import join_condition_lines
 from tidegauge.checker.spec.one_state import stage_for_state
@@ -62,7 +63,10 @@ def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) ->
     # that such a trace need not be a shortest one.
     outcome = unfinished(spec.invariants, Stopped.SCENARIO)
     traces = {scenario.trace.predicate.name: scenario.trace for scenario in results}
-    violations = {name: InvariantOutcome(name, Verdict.VIOLATED, traces[name], method=QUICK) for name in traces}
+    violations = {
+        name: InvariantOutcome(name, Verdict.VIOLATED, trace, method=QUICK, is_about_runs=trace.is_about_runs)
+        for name, trace in traces.items()
+    }
     return replace(
         outcome,
         invariants=tuple(violations.get(invariant.name, invariant) for invariant in outcome.invariants),
@@ -75,7 +79,10 @@ def scenario_failure_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) ->
 
 
 def run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
-    """Run one scenario from every initial state. The runs that get through the most steps must all pass."""
+    """Run one scenario from every initial state.
+
+    All runs of a counterexample must pass, and otherwise those that get through the most steps.
+    """
     table.want_only(("steps", "then", "refused", COUNTEREXAMPLE))
     if not any(table.values.values()):
         raise table.error(f"the scenario {name} tests nothing", instead="Give steps, then or refused")
@@ -83,9 +90,10 @@ def run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
     condition_text = table.text("then", lines=True) if "then" in table.values else "True"
     steps = list(_parse_steps(protocol, table, "steps"))
     refused_steps = list(_parse_steps(protocol, table, "refused"))
-    expected_violated = {name for name, expectation in spec.expect.items() if expectation.verdict is Verdict.VIOLATED}
-    invariants = [invariant for invariant in protocol.invariants if invariant.name not in expected_violated]
-    tested_property = _find_tested_property(protocol, table, invariants)
+    properties = _find_testable_properties(spec, protocol)
+    invariants = [invariant for invariant in protocol.invariants if invariant.name in properties]
+    tested_name = _read_tested_name(spec, table, properties)
+    tested_property = properties.get(tested_name)
 
     def build_result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
         """Return the result of the run through `states`. An empty `failure` is a pass.
@@ -97,9 +105,13 @@ def run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
         trace = replay(protocol, goal, states[0], [*filter(None, run)])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
-    runs = [_follow_steps(protocol, initial_state, steps) for initial_state in protocol.initial]
-    steps_taken = max(map(len, runs)) - 1  # the steps of the longest run, which has one more state
-    for states in (run for run in runs if len(run) > steps_taken):
+    runs = sorted((_follow_steps(protocol, state, steps) for state in protocol.initial), key=len, reverse=True)
+    steps_taken = len(runs[0]) - 1  # the steps of the longest run, which has one more state
+    if tested_name and not tested_property:
+        return build_result(runs[0], "", COUNTEREXAMPLE)._replace(
+            remark=f"{tested_name} is not selected", is_skipped=True
+        )
+    for states in (run for run in runs if tested_property or len(run) > steps_taken):
         previous_state = None
         for index, state in enumerate(states):
             for goal in invariants:
@@ -109,7 +121,8 @@ def run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
             previous_state = state
         final_state = states[-1]
         if isinstance(tested_property, Recovery) and stall_at(protocol, tested_property, final_state):
-            return build_result(states, f"It ends in a state that violates {tested_property.name}.", COUNTEREXAMPLE)
+            failure = f"It ends in a state that violates {tested_name}."
+            return build_result(states, failure, COUNTEREXAMPLE, goal=tested_property)
         if steps_taken < len(steps) and tested_property is None:
             failure = _describe_disabled_step(protocol, steps[steps_taken], final_state)
             return build_result(states, f"Step {steps_taken + 1}, {failure}", "steps", steps_taken)
@@ -123,19 +136,29 @@ def run_scenario(spec: Spec, name: str, table: Table) -> ScenarioResult:
         for index, refused_step in enumerate(refused_steps):
             if failure := _describe_missing_refusal(protocol, refused_step, final_state):
                 return build_result(states, failure, "refused", index)
-    return build_result(max(runs, key=len), "")
+    remark = f"step {steps_taken + 1} of {len(steps)} is disabled" if steps_taken < len(steps) else ""
+    return build_result(runs[0], "")._replace(remark=remark)
 
 
-def _find_tested_property(protocol: Protocol, table: Table, invariants: Sequence[Predicate]) -> Predicate | None:
-    """Return the property to which the scenario is a counterexample, or None for a run that must be possible."""
+def _find_testable_properties(spec: Spec, protocol: Protocol) -> dict[str, Predicate]:
+    """Return the selected properties that can fail a scenario: `Recoverability`, and invariants expected to hold."""
+    expected_violated = {name for name, expectation in spec.expect.items() if expectation.verdict is Verdict.VIOLATED}
+    invariants = {each.name: each for each in protocol.invariants if each.name not in expected_violated}
+    return invariants | {goal.name: goal for goal in protocol.progress if isinstance(goal, Recovery)}
+
+
+def _read_tested_name(spec: Spec, table: Table, selected_names: Container[str]) -> str:
+    """Name the property to which the scenario is a counterexample, or return "" for a run that must be possible."""
     if COUNTEREXAMPLE not in table.values:
-        return None
+        return ""
     if table.values.keys() != {COUNTEREXAMPLE, "steps"}:
         raise table.error("a counterexample has steps, and no other key", COUNTEREXAMPLE)
     name = table.text(COUNTEREXAMPLE)
-    for predicate in (*invariants, *(goal for goal in protocol.progress if isinstance(goal, Recovery))):
-        if predicate.name == name:
-            return predicate
+    if name in selected_names:
+        return name
+    written_spec = load_spec(spec.path) if spec.path else spec  # an option may have selected other properties
+    if name in _find_testable_properties(written_spec, written_spec.protocol()):
+        return name
     advice = "Name Recoverability or an invariant that the spec expects to hold"
     raise table.error(f"a scenario cannot test {name}", COUNTEREXAMPLE, instead=advice)
 

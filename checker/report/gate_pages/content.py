@@ -7,6 +7,7 @@ violated in 6 steps.", and finally `notes`.
 from __future__ import annotations
 
 import textwrap
+from collections import Counter
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -122,8 +123,8 @@ class Entry:
             names.setdefault(describe_expected_verdict(result, invariant), []).append(invariant.name)
         parts = [f"{listed(group)}: {text}" for text, group in names.items()]
         parts += [finding.text for finding in result.judgements if finding.kind is FindingKind.PROVED]
-        if scenarios := result.outcome._scenarios:
-            parts.append(f"{count_text(len(scenarios), 'scenarios')} passed")
+        statuses = Counter(scenario.status for scenario in result.outcome._scenarios)
+        parts += [f"{count_text(count, 'scenarios')} {status}" for status, count in statuses.items()]
         return f"{'; '.join(parts)}." if parts else ""
 
 

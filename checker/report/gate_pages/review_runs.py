@@ -86,7 +86,7 @@ def _show_scenario(spec: Spec, scenario: ScenarioResult) -> Iterator[Block]:
         yield Heading(f"{subject} fails.", 3, Style.BAD)
         yield Paragraph(Quoting(scenario.failure))
     else:
-        yield Heading(f"{subject} passes.", 3)
+        yield Heading(f"{subject} {scenario.status if scenario.remark else 'passes'}.", 3)
     yield Picture(StoredTrace(scenario.trace, spec, ""))
     yield number_steps(scenario.trace.sentences())
     if condition := table.get("then"):

@@ -1,5 +1,6 @@
 """A counterexample that the explorer saves as a scenario fails before a fix, and passes after it."""
 
+import json
 import tomllib
 from pathlib import Path
 
@@ -80,7 +81,9 @@ def test_a_stuck_state_fails_until_it_is_fixed():
     machine = project("small", (COMMITS, stuck), TINY)
     save_scenario("mine/machine.toml", "write(leader=A)")
     ended = tidegauge("check", "mine", "--workers=1")
-    assert (ended.code, "FAILED" in ended.out, "Recoverability" in ended.out) == (1, True, True)
+    assert (ended.code, "VIOLATED" in ended.out, "Recoverability" in ended.out) == (1, True, True)
+    assert "Stuck at advance_high_watermark(leader=A)" in ended.out
+    assert "Cause: the edit at machine.py:" in ended.out
     machine.write_text(machine.read_text(encoding="utf-8").replace(stuck, COMMITS), encoding="utf-8")
     assert list_failures("mine/machine.toml") == [False]
 
@@ -112,3 +115,32 @@ def test_a_counterexample_cannot_pass_by_a_key_that_is_ignored(keys):
     write_counter(f'scenarios.bug = {{ steps = ["add()"], {keys} }}')
     with pytest.raises(SpecError):
         list_failures("design.toml")
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_counterexample_to_a_deselected_property_is_skipped(command):
+    write_counter('scenarios.bug = { counterexample = "IsSmall", steps = ["add()", "add()"] }')
+    other = "@invariant\ndef is_bounded(state: State) -> bool:\n    return state.count != 3\n\ncounter ="
+    design = DESIGN.replace("counter =", other).replace("[is_small]", "[is_small, is_bounded]")
+    Path("design.py").write_text(design.replace("state.count < 3", "state.count < 2"), encoding="utf-8")
+    arguments = command, "design.toml", "--invariant=IsBounded", "--workers=1"
+    ended = tidegauge(*arguments)
+    assert (ended.code, "skipped: IsSmall is not selected" in " ".join(ended.out.split())) == (0, True)
+    assert "scenario passed" not in ended.out + ended.err
+    if command == "check":
+        assert json.loads(tidegauge(*arguments, "--json=-").out)["scenarios"]["bug"]["skipped"]
+
+
+def test_a_counterexample_fails_from_an_initial_state_that_takes_fewer_steps():
+    write_counter('scenarios.bug = { counterexample = "IsSmall", steps = ["add()", "add()"] }')
+    start = "def start(state: State, is_late: bool) -> None:\n    state.count = 2 if is_late else 0\n\ncounter ="
+    design = DESIGN.replace("counter =", start).replace("actions=", "initial=start, actions=")
+    Path("design.py").write_text(design.replace("parameter(1)", "parameter(2)"), encoding="utf-8")
+    (result,) = run_scenarios(load_spec("design.toml"))
+    assert (result.failure, len(result.trace.steps)) == ("It violates IsSmall.", 1)
+
+
+def test_a_counterexample_that_passes_says_which_step_is_disabled():
+    write_counter('scenarios.bug = { counterexample = "IsSmall", steps = ["add()", "add()"] }')
+    Path("design.py").write_text(DESIGN.replace("state.count < 3", "state.count < 1"), encoding="utf-8")
+    assert "bug passed: step 2 of 2 is disabled" in tidegauge("check", "design.toml", "--workers=1").out
