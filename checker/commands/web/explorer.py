@@ -6,10 +6,11 @@ walk for every response.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import chain
 from pathlib import Path
 
 from tidegauge.checker.commands.web.view import View, lassos, view_of
@@ -19,6 +20,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.one_state import format_value_in, stage_for_state
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.protocol import Predicate, Protocol
+from tidegauge.model.language.recovery import Recovery
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +103,21 @@ class Explorer:
         # call counts. The label names the expression in error messages.
         stage_for_state(state, self.spec, text, label="eval", to_condition=record_value)
         return value_texts[-1]
+
+    def find_first_violation(self, walk: Walk, names: Container[str]) -> Trace | None:
+        """Return the walk up to its first violation of a named invariant, or else up to its first stuck state."""
+        trace = self.trace_of(walk)
+        prefixes = [
+            replace(trace, steps=trace.steps[:length], states=trace.states[: length + 1])
+            for length in range(len(trace.states))
+        ]
+        invariants = sorted(self.protocol.invariants, key=self._rank_featured_first)
+        candidates = (replace(prefix, predicate=invariant) for prefix in prefixes for invariant in invariants)
+        violations = chain(
+            (candidate for candidate in candidates if candidate.is_counterexample),
+            (lasso for prefix in prefixes for lasso in lassos(prefix) if isinstance(lasso.predicate, Recovery)),
+        )
+        return next((violation for violation in violations if violation.predicate.name in names), None)
 
     def trace_to_save(self, walk: Walk) -> Trace:
         """Return the walk as a trace to share. The trace names what it violates, so that it can explain the violation.

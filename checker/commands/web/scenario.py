@@ -1,7 +1,7 @@
 """Writes the explorer's walk as a scenario, which the user adds to the spec.
 
-A walk that violates a property of the spec becomes a regression test: it fails now, and passes once the design is
-fixed. Any other walk becomes a run that must stay possible.
+A walk that violates a property of the spec becomes a regression test, which ends at the first violation. It fails now,
+and passes once the design is fixed. Any other walk becomes a run that must stay possible.
 """
 
 from __future__ import annotations
@@ -26,19 +26,21 @@ def format_scenario(explorer: Explorer, walk: Walk, name: str = "") -> str:
 
     Raises `UsageError` for a counterexample that would not fail as a scenario.
     """
-    trace = explorer.trace_to_save(walk)
     # A scenario runs in the model of the spec's file. Flags or a stored trace may have given the explorer another.
     spec = load_spec(explorer.spec.path) if explorer.spec.path else explorer.spec
+    expected_names = {name for name, expectation in spec.expect.items() if expectation.verdict is Verdict.VIOLATED}
+    must_hold = {*spec.invariants} - expected_names
+    trace = explorer.find_first_violation(walk, must_hold) or explorer.trace_to_save(walk)
     violated = trace.predicate.name
-    is_expected = violated in spec.expect and spec.expect[violated].verdict is Verdict.VIOLATED
-    is_bug = violated in spec.invariants and not is_expected
     texts = [name_step(trace.protocol, step) for step in trace.steps]
     rows = [f"  {json.dumps(text, ensure_ascii=False)}," for text in texts]  # TOML reads the strings of JSON
     body = "\n".join(["steps = [", *rows, "]", ""])
-    if is_bug:
+    if violated in must_hold:
         body = f"{COUNTEREXAMPLE} = {json.dumps(violated, ensure_ascii=False)}\n{body}"
         _require_failure(spec, body, violated)
     name = name or f"run_{hashlib.sha256(body.encode()).hexdigest()[:6]}"
+    if len(texts) < len(walk.steps):
+        body = f"# Cut at the first violation, after {len(texts)} of the walk's {len(walk.steps)} steps.\n{body}"
     return f"[{SCENARIOS}.{name}]\n{body}"
 
 

@@ -117,6 +117,19 @@ def test_a_counterexample_cannot_pass_by_a_key_that_is_ignored(keys):
         list_failures("design.toml")
 
 
+def test_a_walk_through_a_violation_is_cut_there():
+    write_counter()
+    design = DESIGN.replace("state.count <= limit", "state.count != 2")
+    Path("design.py").write_text(design, encoding="utf-8")
+    save_scenario("design.toml", "add()", "add()", "add()")
+    text = Path("design.toml").read_text(encoding="utf-8")
+    assert [*tomllib.loads(text)["scenarios"].values()] == [{"counterexample": "IsSmall", "steps": ["add()"] * 2}]
+    assert "after 2 of the walk's 3 steps" in text
+    assert list_failures("design.toml") == [True]
+    Path("design.py").write_text(design.replace("state.count < 3", "state.count < 1"), encoding="utf-8")
+    assert list_failures("design.toml") == [False]
+
+
 @pytest.mark.parametrize("command", ["check", "gate"])
 def test_a_counterexample_to_a_deselected_property_is_skipped(command):
     write_counter('scenarios.bug = { counterexample = "IsSmall", steps = ["add()", "add()"] }')
