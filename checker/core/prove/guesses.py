@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple
 
@@ -33,7 +33,8 @@ class Atom(NamedTuple):
 
     It `is_new` if it mentions something that the user has added. It `is_stable` if it is a fact about the history that
     stays true once it is true. It `is_about_records` if it says that a copy of records is committed. Neither kind of
-    fact is ever negated.
+    fact is ever negated. It `is_premise` if it says that a step has set a new variable, or that a broker is still in a
+    message's epoch. What that step's guards said may then still hold.
     """
 
     source: str
@@ -41,6 +42,7 @@ class Atom(NamedTuple):
     is_new: bool
     is_stable: bool = False
     is_about_records: bool = False
+    is_premise: bool = False
 
     @property
     def reads_only_message(self) -> bool:
@@ -64,6 +66,11 @@ class LemmaTemplate:
     instances: Sequence[tuple[ex.Expr, Sequence[ex.Expr]]]
     allows_two_literals: bool = True
     self_send_atom: int | None = None  # the atom that a message's sender is its receiver
+
+    def with_single_atoms(self) -> LemmaTemplate:
+        """Return the template whose guesses say one thing, everywhere or under a premise."""
+        contexts = [index for index, atom in enumerate(self.atoms) if atom.is_premise]
+        return replace(self, contexts=contexts, allows_two_literals=False)
 
 
 @dataclass(frozen=True, eq=False)
@@ -100,7 +107,9 @@ class Guess:
         if any(atom.is_stable or atom.is_about_records for atom in negated_atoms):
             return False
         atoms = [index for index, _ in self.literals]
-        return self.context not in atoms and any(self.template.atoms[index].is_new for index in atoms)
+        is_new = any(self.template.atoms[index].is_new for index in atoms)
+        has_new_premise = self.context is not None and self.template.atoms[self.context].is_premise
+        return self.context not in atoms and (is_new or has_new_premise)
 
     @property
     def clause(self) -> tuple[tuple[int, bool], ...]:

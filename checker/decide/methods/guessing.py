@@ -54,11 +54,11 @@ class GuessedLemmas(NamedTuple):
 
 
 class Breadth(enum.Enum):
-    """Which guesses are offered."""
+    """Which guesses are offered. A value says for each attempt whether weaker guesses follow one that fails."""
 
-    SINGLE_ATOMS = enum.auto()
-    CLAUSES = enum.auto()
-    WEAKER_CLAUSES = enum.auto()  # also over more atoms, and weaker forms of the clauses that fail
+    SINGLE_ATOMS = (True,)
+    CLAUSES = (False,)
+    WEAKER_CLAUSES = (False, True)  # also over more atoms
 
 
 def reads_history(check: BoundedCheck) -> bool:
@@ -250,10 +250,9 @@ def _select_guesses(
     edited_actions = edits.actions() if has_history and not redefines_lemma_helpers else None
     # An abort, or a number with too many values for the SAT encoding (`TooWide`), leads to the empty result below.
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
-        may_weaken = breadth is Breadth.WEAKER_CLAUSES
-        templates = edits.lemma_templates(is_extended=may_weaken)
+        templates = edits.lemma_templates(is_extended=breadth is Breadth.WEAKER_CLAUSES)
         if breadth is Breadth.SINGLE_ATOMS:
-            templates = [replace(template, contexts=(), allows_two_literals=False) for template in templates]
+            templates = [template.with_single_atoms() for template in templates]
         selection = select_guesses(
             check.full_protocol,
             templates,
@@ -262,7 +261,7 @@ def _select_guesses(
             check.cache,
             charge_budget,
             edited_actions,
-            may_weaken,
+            breadth.value,
         )
         _lemmas, guesses = selection or ([], [])
         if guesses:

@@ -52,13 +52,13 @@ def select_guesses(
     cache: Cache,
     charge_work: Callable[[int], None],
     edited_actions: Collection[str] | None = None,
-    may_weaken: bool = False,
+    attempts: Sequence[bool] = (False,),
 ) -> tuple[list[Predicate], list[Guess]] | None:
     """Return unproved lemmas and guesses that seem inductive together, or None if a goal has to be dropped.
 
     If `edited_actions` is given, all other actions are presumed to preserve the built-in lemmas until a lemma is
-    dropped. With `may_weaken`, a failure is followed by an attempt with weaker forms of the guesses that failed. Raise
-    `GaveUp` if the problem is too large.
+    dropped. Each of the `attempts` says whether it offers weaker forms of the guesses that fail. Raise `GaveUp` if
+    the problem is too large.
     """
     system = TransitionSystem(protocol, certificate, BatchCircuit(cache), charge_work)
     system.charges_propagations = True
@@ -74,7 +74,7 @@ def select_guesses(
     transitions = [system.transitions[step.number] for step in representative_steps(protocol, certificate)]
     transitions.sort(key=lambda transition: transition.step.action not in (edited_actions or ()))
     guesses = [TemplateGuesses(system, template, samples) for template in templates]
-    for is_weakening in (False, True) if may_weaken else (False,):
+    for is_weakening in attempts:
         selection = _Selection(system, transitions, guesses, declared, is_weakening)
         while all(goal in selection.declared for goal in goals):
             # The proofs for unedited actions may rely on any lemma, so they can be presumed only while none is dropped.

@@ -83,6 +83,9 @@ class FactAtoms:
         for entries in filter(None, (value.length_of for value in subjects)):
             yield copies.are_committed, entries
             yield from product([copies.are_committed], [entries], offsets)
+        # A broker's own log may be known to be right up to a new offset.
+        logs = [value.length_of for value in values if value.length_of and not value.is_new]
+        yield from product([copies.are_committed], logs, [*offsets, *(value for value in subjects if value.length_of)])
         yield from product([copies.is_committed], offsets, by_type["RecordId"], by_type["Epoch"])
         # Only the machine with storage has a lemma that says this of its high watermarks.
         watermarks = [] if fields else [value for value in values if value.text.endswith(".high_watermark")]

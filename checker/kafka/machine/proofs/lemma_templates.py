@@ -30,7 +30,7 @@ from typing import Final, cast
 
 from tidegauge.checker.core.prove.guesses import Atom, LemmaTemplate
 from tidegauge.checker.kafka.machine.comparison.cells import reset_value
-from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
+from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declared_name
 from tidegauge.checker.kafka.machine.proofs.fact_atoms import RECORD_FACTS, FactAtoms, get_log_domain
 from tidegauge.checker.kafka.machine.proofs.history import FACTS_MODULE
 from tidegauge.checker.kafka.machine.proofs.template_values import (
@@ -97,6 +97,7 @@ class LemmaTemplates:
         #: The names of the file's lemmas, and of those guessed so far.
         self._used_names = {lemma.function.__name__ for lemma in user_lemmas}
         self._new_paths = {cell.path.names for cell in pair.added_cells}
+        self._tested_variables = _list_tested_variables(pair)
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
         self._replica_domain = self._cells["quorum", "leader"].domain.without_none
         self._facts = FactAtoms(to_prove, mechanisms, self._replica_domain)
@@ -168,6 +169,8 @@ class LemmaTemplates:
                 atoms[atom] = ex.equal(epoch, self._epoch_of(roles["replica"]))
             if self._is_extended and "other" in roles:
                 atoms |= self._session_atoms(roles["replica"], roles["other"])
+            if self._tested_variables and "other" not in roles:
+                atoms |= self._unstarted_atoms(roles["replica"])
             instances.append((ex.TRUE, atoms))
         source = _LEMMA_SOURCE.format(
             name=self._reserve_name(name),
@@ -186,6 +189,17 @@ class LemmaTemplates:
         return _make_template(
             _LEMMA_SOURCE.format(name=self._reserve_name(name), parameters="own", all_fit=all_fit), instances
         )
+
+    def _unstarted_atoms(self, replica: str) -> Atoms:
+        """Return the atom that the leader of the replica's epoch has yet to start it.
+
+        If a step has found both in that epoch, the leader may since have moved on or stopped, but this stays false.
+        """
+        epoch = Value("", self._epoch_of(replica), Range(0, LAST_EPOCH), is_new=False)
+        brokers = map(self._replica_domain.show, self._replica_domain.codes())
+        starts = ([*self._epoch_atoms(epoch, {"other": other}).values()][-1] for other in brokers)
+        call = "any(may_start(state, other, number(state.replicas[replica].leader_epoch)) for other in state.replicas)"
+        return {Atom(call, f"not {call}", is_new=False): ex.disjunction(starts)}
 
     def _session_atoms(self, replica: str, other: str) -> Atoms:
         """Return the atoms that the other broker leads the replica's epoch, has yet to reach it, or may start it."""
@@ -261,9 +275,8 @@ class LemmaTemplates:
         atoms = {_equality_atom("state.quorum.leader_epoch", epoch.text): is_current}
         for role, broker in roles.items():
             broker_epoch = self._epoch_of(broker)
-            atoms[_equality_atom(f"state.replicas[{role}].leader_epoch", epoch.text)] = ex.equal(
-                broker_epoch, epoch.expr
-            )
+            is_in_epoch = _equality_atom(f"state.replicas[{role}].leader_epoch", epoch.text)
+            atoms[is_in_epoch._replace(is_premise=True)] = ex.equal(broker_epoch, epoch.expr)
             if isinstance(epoch.domain, Option):  # None is no index of `requests`
                 continue
             # `requests[e].leader` is the leader elected for epoch e. The message's epoch is unknown, so try every e.
@@ -331,6 +344,7 @@ class LemmaTemplates:
             # The history does not record a broker's log while it is `truncating`, so a lemma may need that exception.
             is_compared = name in _COMPARED_FIELDS or (self._has_history and name == "truncating")
             is_compared |= self._is_extended and name in _FURTHER_FIELDS
+            is_compared |= f"{path[0]}.{name}" in self._tested_variables
             is_compared |= self._has_record_facts and name == "log_start"
             yield from (value for value in parts if value.is_new or is_compared)
 
@@ -361,14 +375,19 @@ class LemmaTemplates:
         """Return the atoms about each of these values, about each two numbers, and about each two roles."""
         atoms: Atoms = {}
         for text, expr, domain, is_new, _ in values:
-            # Whether it is true, or whether a new value is None or the lowest number.
+            # Whether it is true, or whether it has left None or the lowest number.
+            is_variable = is_new and not text.removeprefix("len(").startswith("m.")
+            is_tested = f"replicas.{text.rpartition('].')[2]}" in self._tested_variables
             if domain.sort == BOOL:
-                atoms[Atom(text, f"not {text}", is_new)] = expr
-            elif isinstance(domain, Option) and is_new:
-                is_none = ex.equal(expr, ex.constant(domain.low, expr.sort))
-                atoms[Atom(f"{text} is None", f"{text} is not None", is_new)] = is_none
-            elif domain.sort == INT and is_new:
-                atoms[_equality_atom(text, str(domain.low))] = ex.equal(expr, ex.constant(domain.low))
+                atoms[Atom(text, f"not {text}", is_new, is_premise=is_variable)] = expr
+            elif (is_new and domain.sort == INT) or (isinstance(domain, Option) and (is_new or is_tested)):
+                tests = (
+                    ("is not None", "is None")
+                    if isinstance(domain, Option)
+                    else (f"!= {domain.low}", f"== {domain.low}")
+                )
+                atom = Atom(*(f"{text} {test}" for test in tests), is_new=is_new, is_premise=is_variable)
+                atoms[atom] = ex.negate(ex.equal(expr, ex.constant(domain.low, expr.sort)))
             # Which role's broker it names, or which member of a new enumeration it is.
             if domain.without_none == self._replica_domain:
                 for role, broker in roles.items():
@@ -407,6 +426,18 @@ class LemmaTemplates:
         if self._has_record_facts:
             atoms |= self._facts.apply_to_records(values)
         return atoms
+
+
+def _list_tested_variables(pair: MachinePair) -> set[str]:
+    """Return the variables in the guards of the steps that set a new variable or send a message."""
+    added_cells = {cell.number for cell in pair.added_cells}
+    steps = (
+        step
+        for step in pair.copy.steps
+        if pair.copy.action_named[step.action]._is_new and step.action not in pair.original.action_named
+    )
+    setting_steps = (step for step in steps if any(update.cell in added_cells for update in step.updates))
+    return {declared_name(pair.copy.cells[cell]) for step in setting_steps for cell in ex.cells_read(step.enabled)}
 
 
 def copies_records(pair: MachinePair, variables: Mapping[str, Domain]) -> bool:
