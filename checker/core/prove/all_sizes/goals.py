@@ -245,22 +245,22 @@ class GoalProver(ExitStack):
     def _select_costly_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
         """Select among all premises, costly or not.
 
-        Lemmas about the history of epochs nest quantifiers deeply. If the proof has such lemmas, what is already proved
-        of this step is preferred to the claims, and shallow premises are preferred to deep premises.
+        What is already proved of this step is preferred to the claims. After a batch, "the log's epochs never decrease"
+        saves reasoning about where the batch came from. Lemmas about the history of epochs nest quantifiers deeply. If
+        the proof has such lemmas, shallow premises are preferred to deep premises.
         """
-        if not self._step_context.has_history:
-            return self._minimise_premises(goal, self._candidate_premises(goal), preferred_premises)
         # `binder_depth` counts nested quantifiers, and is 0 for a formula without any.
-        proved_premises = (premise for premise in self._recordable_premises(goal) if premise.binder_depth)
-        candidates = [*dict.fromkeys((*proved_premises, *self._candidate_premises(goal)))]
-        shallow_premises = self._minimise_premises(
-            goal, [premise for premise in candidates if premise.binder_depth <= _MAX_SHALLOW_DEPTH], preferred_premises
-        )
-        return (
-            self._minimise_premises(goal, candidates, preferred_premises)
-            if shallow_premises is None
-            else shallow_premises
-        )
+        proved_premises = [premise for premise in self._recordable_premises(goal) if premise.binder_depth]
+        candidates = self._candidate_premises(goal)
+        if self._step_context.has_history:
+            candidates = [*dict.fromkeys((*proved_premises, *candidates))]
+            first_choice = [premise for premise in candidates if premise.binder_depth <= _MAX_SHALLOW_DEPTH]
+        else:
+            first_choice = [*dict.fromkeys((*proved_premises, *filter(self._is_costly, candidates)))]
+        selected_premises = self._minimise_premises(goal, first_choice, preferred_premises)
+        if selected_premises is None:
+            return self._minimise_premises(goal, candidates, preferred_premises)
+        return selected_premises
 
     # With a known number of replicas, all goals share one solver and one list of premises, so most methods below ignore
     # the goal. `ParameterizedGoalProver` overrides them to look at the replicas that it mentions.
