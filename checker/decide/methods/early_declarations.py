@@ -7,7 +7,7 @@ from dataclasses import replace
 from tidegauge.checker.base.notes import Provisional, report_interim_result
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.methods.findings.dismissals import dismiss_provisionally
+from tidegauge.checker.decide.methods.findings.dismissals import add_guesses, dismiss_provisionally
 from tidegauge.checker.decide.methods.findings.examples import find_examples
 from tidegauge.checker.decide.partial_results import current_results
 from tidegauge.checker.kafka.restrictions.design import COMPARING, design_of
@@ -32,7 +32,8 @@ def announce_declarations(check: BoundedCheck) -> None:
         with check.stages.show_side_work("Comparing with the original"), check.clock.phase(COMPARING):
             findings = replace(design_of(check.spec, any_size=any_size), recovers=check.recovery is not None)
             keys = [difference.key for difference in findings.differences]
-            findings = replace(findings, found=(*findings.found, *dismiss_provisionally(check.spec, keys)))
+            dismissals = dismiss_provisionally(add_guesses(check.spec, check.notes.auxiliaries), keys)
+            findings = replace(findings, found=(*findings.found, *dismissals))
             findings = replace(findings, found=(*findings.found, *find_examples(check.spec, findings)))
         warnings = [
             *(finding.text for finding in findings.warn_of_restrictions()),

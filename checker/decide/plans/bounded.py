@@ -186,7 +186,13 @@ def adds_only_variables(check: BoundedCheck) -> bool:
     return edits.can_use_history() and not (network.message_kinds() or network.per_pair())
 
 
+def has_awaits(check: BoundedCheck) -> bool:
+    return any(action._role for action in check.protocol.actions)
+
+
 _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
+    # One lost message, or one crash at a `disk()`, may stall such a design. Its guesses take longer than this search.
+    Block([EARLY_STUCK_SEARCH], when=[has_awaits]),
     GUESS_ABOUT_RECORDS,
     GUESS_BRIEFLY,  # this costs less than any search below
     # Finding a stuck state, from which the partition cannot recover, takes seconds and spares the slow rows below.

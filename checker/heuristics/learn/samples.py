@@ -33,7 +33,7 @@ from tidegauge.checker.heuristics.learn.batch_circuit import (
     pack_states,
     true_lanes,
 )
-from tidegauge.checker.heuristics.learn.transition_system import Lemma, TransitionSystem
+from tidegauge.checker.heuristics.learn.transition_system import Lemma, Transition, TransitionSystem
 from tidegauge.checker.heuristics.learn.walks import Sample, SampleBatch, Walker
 
 #: This limit applies separately to the pool, the cached values of gates in the pool, and the corpus.
@@ -99,6 +99,13 @@ class SamplePool:
                 for block in range(sweeps):
                     self._keep_novel_states(batch, block)
             yield SampleBatch(batch.table.copy(), batch.sample)
+
+    def take_steps(self, steps: Sequence[Transition]) -> list[Sample]:
+        """Return up to `LANES` random states that one of these steps reaches from the pool."""
+        are_enabled = CircuitEvaluator(self._circuit, [step.guard for step in steps]).evaluate_table(self.pool.table)
+        lanes = [self._rng.permutation(true_lanes(row))[: max(1, LANES // len(steps))] for row in are_enabled]
+        choices = [(step, lane) for step, own_lanes in zip(steps, lanes, strict=True) for lane in own_lanes.tolist()]
+        return [self.pool.sample(lane).after(step) for step, lane in choices[:LANES]]
 
     def _pick_source(self) -> list[Sample]:
         """Choose where the next walks start. The corpus is listed twice, so that at least half start there."""

@@ -29,7 +29,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from itertools import chain, islice
+from itertools import chain, groupby, islice
 from typing import Final
 
 from tidegauge.checker.base.limits import LimitReached, want_time
@@ -119,9 +119,18 @@ class RecoveryEngine:
         for clause in recovery_of(self._protocol).clauses:
             explorer = FaultFreeExplorer(self._system, clause)
             self._stuck_state_finders[explorer] = StuckStateFinder(self._system, samples.walker, explorer)
-        for batch in chain([SampleBatch.from_samples(samples.initial)], samples.renew(_SAMPLE_BLOCKS)):
+        walked_batches = chain([SampleBatch.from_samples(samples.initial)], samples.renew(_SAMPLE_BLOCKS))
+        for batch in chain(walked_batches, self._apply_each_fault(samples)):
             traces = (finder.find_in_batch(batch, should_search) for finder in self._stuck_state_finders.values())
             yield next(filter(None, traces), None)
+
+    def _apply_each_fault(self, samples: SamplePool) -> Iterator[SampleBatch]:
+        """Yield for each kind of fault some states just after it, since few walks end with the loss of a rare call."""
+        benign_actions = {step.action for step, _ in recovery_of(self._protocol).clauses[0].benign}
+        faults = (each for each in self._system.transitions if each.step.action not in benign_actions)
+        for _action, steps in groupby(faults, key=lambda fault: fault.step.action):
+            if successors := samples.take_steps([*steps]):
+                yield SampleBatch.from_samples(successors)
 
     def find_stuck_state(self, batches: int | None = None) -> Trace | None:
         """Continue to look for a trace to a stuck state, in so many batches of samples or in all that are left."""

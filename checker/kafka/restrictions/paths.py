@@ -84,6 +84,8 @@ class PathConditions:
         depends_on_size = self._depends_on_size
         is_opaque = self._is_opaque
         find_maximum = self._find_maximum
+        changes = self._system.changes(step)
+        cache_scans = _list_cache_scans(changes)
 
         def visit(
             node: Formula, test: Formula, condition: Formula, indices: Mapping[Formula, Formula]
@@ -105,7 +107,7 @@ class PathConditions:
                 return
             yield f.and_(condition, ground(test))
             yield f.and_(condition, f.negate(ground(test)))
-            if node in inherited or is_opaque(node):
+            if node in inherited or node in cache_scans or is_opaque(node):
                 return
             for position, operand in enumerate(node.args):
                 branch = f.TRUE
@@ -119,7 +121,7 @@ class PathConditions:
                 yield from visit(operand, test, f.and_(condition, ground(branch)), indices)
 
         yield from visit(step.guard, f.TRUE, _constrain_arguments(step), {})
-        for path, value in self._system.changes(step).items():
+        for path, value in changes.items():
             if self._system.unknown_at[path] is f.FALSE:  # None in a set of replicas, which is a model error
                 continue
             # The value stands for every key of its containers, such as each offset of each log.
@@ -171,9 +173,24 @@ def _compares_search_result(test: Formula) -> bool:
 
     That counts as one test. A truncation policy nests such results, and would have millions of paths.
     """
-    parts = [*f.walk([test])]
-    has_number = any(part.kind is f.CONSTANT and part.sort == INT and abs(part.value) > 1 for part in parts)
-    return test.kind in (f.LESS, f.EQUAL) and not has_number and any(part.kind in (f.LEAST, f.BEST) for part in parts)
+    has_result = any(part.kind in (f.LEAST, f.BEST) for part in f.walk([test]))
+    return test.kind in (f.LESS, f.EQUAL) and has_result and not _has_number(test)
+
+
+def _has_number(formula: Formula) -> bool:
+    return any(part.kind is f.CONSTANT and part.sort == INT and abs(part.value) > 1 for part in f.walk([formula]))
+
+
+def _list_cache_scans(changes: Mapping[tuple[object, ...], Formula]) -> set[Formula]:
+    """Return the loops, without a number above 1, that compute the epoch cache after a batch.
+
+    Each counts as one test. They are Kafka's rule for the cache, which nests three loops over offsets, and their paths
+    are too many to list. The paths of the batch itself are those of the log.
+    """
+    parts = f.walk(value for path, value in changes.items() if "epoch_cache" in path)
+    loops = [part for part in parts if part.kind >= f.ALL]
+    is_batch = any(f.bound_name_of(loop) == "log_size" and loop.binder_depth > 2 for loop in loops)
+    return {loop for loop in loops if is_batch and not _has_number(loop)}
 
 
 def _find_maximum(value: Formula) -> Formula | None:

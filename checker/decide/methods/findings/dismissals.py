@@ -12,10 +12,11 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.core.prove.guesses import Auxiliaries
 from tidegauge.checker.core.result.difference import GUARD, LOST_EFFECT, Key
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
+from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, add_auxiliaries
 from tidegauge.checker.decide.methods.findings.shortcuts import list_verdict_bounds
 from tidegauge.checker.decide.methods.findings.undone import (
     check_without_shortcuts,
@@ -47,6 +48,11 @@ class Dismissible(NamedTuple):
         return self.key.rule == LOST_EFFECT
 
 
+def add_guesses(spec: Spec, auxiliaries: Auxiliaries) -> Spec:
+    """Return the spec with the lemmas that its proof has guessed, unless those need history variables."""
+    return add_auxiliaries(spec, auxiliaries) if auxiliaries.guesses and not auxiliaries.has_history else spec
+
+
 def list_dismissible(spec: Spec, keys: Collection[Key], is_provisional: bool = False) -> list[Dismissible]:
     elections = (key for key in keys if key.rule == ELECTION)
     electing_actions = {key.action for key in elections if not may_be_excluded(spec, Dismissible(key, elects=False))}
@@ -63,6 +69,7 @@ def dismiss_excluded(conclusion: Conclusion) -> Iterator[Finding]:
     """Dismiss each restriction that lemmas are shown to rule out wherever a property holds."""
     outcome = conclusion.build_outcome()
     spec = conclusion.spec
+    auxiliaries = outcome._account.auxiliaries
     keys = [difference.key for difference in gather_findings(spec, outcome).differences]
     with conclusion.clock.phase(COMPARING):
         if all(prop.verdict is not Verdict.HOLDS for prop in outcome.invariants):
@@ -71,15 +78,15 @@ def dismiss_excluded(conclusion: Conclusion) -> Iterator[Finding]:
         for restriction in list_dismissible(spec, keys):
             is_excluded = all(
                 (restriction.key.question, bounds) in outcome._account.safe_shortcuts
-                or _is_excluded_at(conclusion, dict(bounds), restriction)
+                or _is_excluded_at(conclusion, add_guesses(spec, auxiliaries), dict(bounds), restriction)
                 for bounds in list_verdict_bounds(outcome, spec)
             )
-            if is_excluded and _is_excluded_without_shortcuts(conclusion, restriction):
+            if is_excluded and _is_excluded_without_shortcuts(conclusion, auxiliaries, restriction):
                 yield Finding(FindingKind.DISMISSED, "", restriction.key.question)
 
 
 def dismiss_provisionally(spec: Spec, keys: Collection[Key]) -> Iterator[Finding]:
-    """Dismiss what the written lemmas would rule out. They are not proved, so this is only for while nothing holds."""
+    """Dismiss what the spec's lemmas would rule out. They are not proved, so this is only for while nothing holds."""
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         for restriction in list_dismissible(spec, keys, is_provisional=True):
             occurs_at_these_bounds = not _is_excluded(spec, restriction._replace(elects=False), ())
@@ -88,26 +95,28 @@ def dismiss_provisionally(spec: Spec, keys: Collection[Key]) -> Iterator[Finding
 
 
 def may_be_excluded(spec: Spec, restriction: Dismissible) -> bool:
-    """Whether the restriction cannot occur at the spec's bounds if all written lemmas and invariants are true."""
+    """Whether the restriction cannot occur at the spec's bounds if all its lemmas and invariants are true."""
     protocol = spec.full_protocol()
     return _is_excluded(spec, restriction, (*protocol.lemmas, *protocol.invariants))
 
 
-def _is_excluded_at(conclusion: Conclusion, bounds: Mapping[str, int | str], restriction: Dismissible) -> bool:
+def _is_excluded_at(
+    conclusion: Conclusion, spec: Spec, bounds: Mapping[str, int | str], restriction: Dismissible
+) -> bool:
     fixed_bounds = {name: value for name, value in bounds.items() if isinstance(value, int)}
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
-        if fixed_bounds == bounds and may_be_excluded(conclusion.spec, restriction):
-            return _is_excluded_by_induction(conclusion, conclusion.spec._resized(fixed_bounds), restriction)
+        if fixed_bounds == bounds and may_be_excluded(spec, restriction):
+            return _is_excluded_by_induction(conclusion, spec._resized(fixed_bounds), restriction)
     return False
 
 
-def _is_excluded_without_shortcuts(conclusion: Conclusion, restriction: Dismissible) -> bool:
+def _is_excluded_without_shortcuts(conclusion: Conclusion, auxiliaries: Auxiliaries, restriction: Dismissible) -> bool:
     """Whether lemmas rule it out in the harsher versions too. It could otherwise hide what a lost message does."""
     if not conclusion.has_run(check_without_shortcuts):
         return True
     with suppress(*BOUNDS_ERRORS), sized_for_proofs(), prints_aside():
         versions = (
-            make_version(spec, list_changes(spec, adds_message=number == 0), ())
+            add_guesses(make_version(spec, list_changes(spec, adds_message=number == 0), ()), auxiliaries)
             for number, spec in enumerate(list_sizes(conclusion))
             if spec
         )

@@ -46,7 +46,12 @@ from tidegauge.checker.core.result.finding_kinds import (
 from tidegauge.checker.core.result.meaning import cluster_text, scope_text
 from tidegauge.checker.decide.checks.diagnostics import ClusterAssumption
 from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
-from tidegauge.checker.decide.methods.findings.dismissals import Dismissible, list_dismissible, may_be_excluded
+from tidegauge.checker.decide.methods.findings.dismissals import (
+    Dismissible,
+    add_guesses,
+    list_dismissible,
+    may_be_excluded,
+)
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.lowered import lower_for_requirements
 from tidegauge.checker.kafka.restrictions.design import (
@@ -142,10 +147,11 @@ class AssumptionCheck:
     def note_excluded(self, induction: Induction, scope: Scope) -> None:
         """Note each reported restriction that the claims of this finished proof rule out."""
         check = self._check
+        spec = add_guesses(check.spec, check.auxiliaries)
         for restriction in list_dismissible(check.spec, self._reported_assumptions):
             with suppress(*BOUNDS_ERRORS), check.clock.phase(COMPARING), solver_tuning():
                 # Most restrictions are real, which SAT shows far sooner.
-                if may_be_excluded(check.spec, restriction) and self._is_excluded(induction, restriction):
+                if may_be_excluded(spec, restriction) and self._is_excluded(induction, restriction):
                     check.note_proved(restriction.key.question, scope)
 
     def _is_excluded(self, induction: Induction, restriction: Dismissible) -> bool:
