@@ -220,6 +220,8 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
     enabled_steps = (_Suspect(step, state) for state in states for step in runs.enabled_steps(state))
     for suspect in (*futile_steps, *enabled_steps, *trace_steps[::-1]):
         if _has_harmful_effect(runs, suspect, top_rank, futile_steps, kafka):
+            # The edit may have left the rest of this step's work to a new action, whose guard is then the obstacle.
+            yield from _select_helpful_steps(runs, _find_new_guards(runs, states[0], kafka), states[0], top_rank, kafka)
             yield suspect
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
     deleted_actions = kafka.other.action_named.keys() - kafka.own.action_named.keys()
@@ -230,6 +232,13 @@ def _find_culprits(stall: Stall, trace_steps: Sequence[_Suspect], kafka: Usual) 
         if not only_user_guards or _is_disabled_by_user(suspect, kafka)
     )
     yield from _select_helpful_steps(runs, blocked_steps, states[0], top_rank, kafka)
+
+
+def _find_new_guards(runs: FaultFreeRuns, state: State, kafka: Usual) -> Iterator[_Suspect]:
+    """Yield the steps of a copy's new actions that a single condition of the user's disables in this state."""
+    new_steps = [pair for pair in runs.clause.benign if kafka.edits and pair[0].action not in kafka.other.action_named]
+    suspects = _find_nearly_enabled(runs, [state], new_steps, kafka)
+    return (suspect for suspect in suspects if len(suspect.unmet) == 1 and kafka.is_users(suspect.place))
 
 
 def _is_disabled_by_user(suspect: _Suspect, kafka: Usual) -> bool:

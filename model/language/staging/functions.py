@@ -190,8 +190,7 @@ def protocol(
         _cautions=tuple(stage.cautions),
         _margins=stage.margins,
         _terms=replaced_helpers,
-        # A proof may add variables, and stage the lemmas again.
-        _as_given=(tuple(lemmas), stage.mechanisms),
+        _as_given=(tuple(lemmas), stage.mechanisms),  # a proof may add variables, and stage the lemmas again
         _presentation=Presentation(meanings=checked_meanings(variable_domains, meanings or {})),
     )
     return _validate(staged_protocol)

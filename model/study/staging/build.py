@@ -192,7 +192,10 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
 # `with_lookup` lets a trace say which epoch a truncating follower asked about, and the answer. No variable has those.
 def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protocol:
     """Run the model's functions through the generic `protocol`, and attach Kafka's helpers for reports and proofs."""
+    return _attach_helpers(_stage_parts(model, only), model)
 
+
+def _stage_parts(model: Model, only: Container[str] | None) -> Protocol:
     def properties(*roles: Role) -> list[PredicateFunction]:
         if only is not None:
             return []
@@ -200,7 +203,7 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
 
     lemmas = marked(model, Role.LEMMA)
     reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]
-    staged = protocol(
+    return protocol(
         "kafka",
         variables=model.state(),
         meanings=model._meanings,
@@ -217,6 +220,10 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
         draws_state=model.rules["lanes"],
         _only=only,
     )
+
+
+def _attach_helpers(staged: Protocol, model: Model) -> Protocol:
+    lemmas = marked(model, Role.LEMMA)
     actions = (  # `possible=False` keeps an optional action from being reported as never enabled
         replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
     )
@@ -238,7 +245,7 @@ def _stage_protocol(model: Model, only: Container[str] | None = None) -> Protoco
             for action in described_actions
         ),
         # These properties are built only once a spec selects them, and then get the features from `_context`.
-        _on_request={  # these properties are built only once a spec selects them
+        _on_request={
             name: partial(adding, marked=functions, mechanisms=model.rules)
             for name, functions in model._on_request.items()
         }

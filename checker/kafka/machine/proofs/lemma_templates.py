@@ -381,12 +381,10 @@ class LemmaTemplates:
             if domain.sort == BOOL:
                 atoms[Atom(text, f"not {text}", is_new, is_premise=is_variable)] = expr
             elif (is_new and domain.sort == INT) or (isinstance(domain, Option) and (is_new or is_tested)):
-                tests = (
-                    ("is not None", "is None")
-                    if isinstance(domain, Option)
-                    else (f"!= {domain.low}", f"== {domain.low}")
-                )
-                atom = Atom(*(f"{text} {test}" for test in tests), is_new=is_new, is_premise=is_variable)
+                is_option = isinstance(domain, Option)
+                is_set = f"{text} is not None" if is_option else f"{text} != {domain.low}"
+                is_unset = f"{text} is None" if is_option else f"{text} == {domain.low}"
+                atom = Atom(is_set, is_unset, is_new, is_premise=is_variable)
                 atoms[atom] = ex.negate(ex.equal(expr, ex.constant(domain.low, expr.sort)))
             # Which role's broker it names, or which member of a new enumeration it is.
             if domain.without_none == self._replica_domain:
