@@ -5,7 +5,7 @@ An original's description lists those that apply to it, and `changed_assumptions
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Final, TypeAlias
 
 from tidegauge.checker.spec.keys import FORBIDDEN
@@ -20,25 +20,31 @@ Breach: TypeAlias = tuple[str, str, str, Expr]
 # controller, and `requests` has its announcement of each leader epoch.
 
 
-def _possible_commits(state: Any, after: Any) -> Iterator[tuple[Truth, Any, Any]]:
-    """Yield for each broker and offset: whether the step commits it, the broker afterwards, and the offset.
+def _commits_some(state: Any, after: Any, test: Callable[[Any, Any], Truth]) -> Truth:
+    """Whether the step commits an offset that passes the test, which gets the broker afterwards and the offset.
 
     To commit is to move the high watermark past the offset, as the leader before or after the step.
     """
-    for replica in state.replicas:
+
+    def commits_at(replica: Any) -> Truth:
         old = state.replicas[replica]
         new = after.replicas[replica]
         leads = (old.leader == replica) | (new.leader == replica)
-        for offset in new.log.offsets:
-            yield all_of(leads, old.high_watermark <= offset, offset < new.high_watermark), new, offset
+        return any_of(
+            all_of(leads, old.high_watermark <= offset, offset < new.high_watermark, test(new, offset))
+            for offset in new.log.offsets
+        )
+
+    return any_of(commits_at(replica) for replica in state.replicas)
+
+
+def _has_at(own: Any, offset: Any, record: Any) -> Truth:
+    return all_of(own.log.has(offset), own.log[offset].id == record)
 
 
 def _acknowledges(state: Any, after: Any, record: Any) -> Truth:
     """Whether the step commits the record, and `acknowledged` then has it at that offset."""
-    return any_of(
-        all_of(is_commit, own.log.has(offset), own.log[offset].id == record, after.acknowledged[record] == offset)
-        for is_commit, own, offset in _possible_commits(state, after)
-    )
+    return _commits_some(state, after, lambda own, at: _has_at(own, at, record) & (after.acknowledged[record] == at))
 
 
 def commits_are_acknowledged(state: Any, after: Any) -> Truth:
@@ -46,13 +52,16 @@ def commits_are_acknowledged(state: Any, after: Any) -> Truth:
 
     A leader that stops commits nothing, even if it restores a checkpoint.
     """
-    records = [(record, _acknowledges(state, after, record)) for record in state.acknowledged]
+
+    def goes_on(own: Any) -> Truth:
+        return any_of(own.up, own.leader.is_some)
+
+    def commits(record: Any) -> Truth:
+        return _commits_some(state, after, lambda own, offset: goes_on(own) & _has_at(own, offset, record))
+
     return all_of(
-        implies(
-            is_commit & (own.up | own.leader.is_some),
-            own.log.has(offset) & any_of((own.log[offset].id == record) & is_acked for record, is_acked in records),
-        )
-        for is_commit, own, offset in _possible_commits(state, after)
+        ~_commits_some(state, after, lambda own, offset: goes_on(own) & ~own.log.has(offset)),
+        (implies(commits(record), _acknowledges(state, after, record)) for record in state.acknowledged),
     )
 
 

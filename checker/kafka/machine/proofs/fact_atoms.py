@@ -80,19 +80,20 @@ class FactAtoms:
         subjects = [value for value in fields or values if value.is_new]
         by_type = group_by_type(value for value in subjects if not value.length_of)
         offsets = by_type["Offset"]
-        for entries in filter(None, (value.length_of for value in subjects)):
+        lengths = [value for value in subjects if value.length_of]
+        for entries in filter(None, (value.length_of for value in lengths)):
             yield copies.are_committed, entries
             yield from product([copies.are_committed], [entries], offsets)
         # A broker's own log may be known to be right up to a new offset.
         logs = [value.length_of for value in values if value.length_of and not value.is_new]
-        yield from product([copies.are_committed], logs, [*offsets, *(value for value in subjects if value.length_of)])
+        yield from product([copies.are_committed], logs, [*offsets, *lengths])
         yield from product([copies.is_committed], offsets, by_type["RecordId"], by_type["Epoch"])
         # Only the machine with storage has a lemma that says this of its high watermarks.
         watermarks = [] if fields else [value for value in values if value.text.endswith(".high_watermark")]
-        ends = [*offsets, *(value for value in subjects if value.length_of), *watermarks]
+        ends = [*offsets, *lengths, *watermarks]
         yield from product([copies.is_known_committed], ends, by_type["Epoch"] or _list_floors(values))
         if "deleted_records" in self._protocol.variables:
-            yield from product([copies.were_deleted], offsets)
+            yield from product([copies.were_deleted], [*offsets, *lengths])
 
     def _stage_fact(self, fact: Callable[..., Any], *arguments: ex.Expr | Entries) -> ex.Expr:
         """Run the fact on a draft, which is a symbolic state, here with each cell as its own unknown."""

@@ -249,7 +249,9 @@ class LemmaTemplates:
             for name, domain in distinct_kind.payload.items():
                 fields += self._scalars_in(domain, (*slot, name), f"m.{name}", roles)
 
+            # That the message is in flight takes the place of the premise that a variable is set.
             atoms = self._make_atoms(fields + self._values_of_actors(roles), roles)
+            atoms = {atom._replace(is_premise=False): expr for atom, expr in atoms.items()}
             # A field's range shows whether it is an epoch.
             for field in fields:
                 if has_type(field.domain, "Epoch"):
@@ -376,15 +378,14 @@ class LemmaTemplates:
         atoms: Atoms = {}
         for text, expr, domain, is_new, _ in values:
             # Whether it is true, or whether it has left None or the lowest number.
-            is_variable = is_new and not text.removeprefix("len(").startswith("m.")
             is_tested = f"replicas.{text.rpartition('].')[2]}" in self._tested_variables
             if domain.sort == BOOL:
-                atoms[Atom(text, f"not {text}", is_new, is_premise=is_variable)] = expr
+                atoms[Atom(text, f"not {text}", is_new, is_premise=is_new)] = expr
             elif (is_new and domain.sort == INT) or (isinstance(domain, Option) and (is_new or is_tested)):
                 is_option = isinstance(domain, Option)
                 is_set = f"{text} is not None" if is_option else f"{text} != {domain.low}"
                 is_unset = f"{text} is None" if is_option else f"{text} == {domain.low}"
-                atom = Atom(is_set, is_unset, is_new, is_premise=is_variable)
+                atom = Atom(is_set, is_unset, is_new, is_premise=is_new)
                 atoms[atom] = ex.negate(ex.equal(expr, ex.constant(domain.low, expr.sort)))
             # Which role's broker it names, or which member of a new enumeration it is.
             if domain.without_none == self._replica_domain:
