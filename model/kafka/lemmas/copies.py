@@ -81,3 +81,21 @@ def commits_were_acknowledged(state: Any) -> Any:
         for record in state.acknowledged
     )
     return all_of(records_have_one_offset.function(state), are_acknowledged)
+
+
+def leaders_keep_commits(before: Any, after: Any) -> Any:
+    """A hint for the proof for all sizes. It spares each copy's `is_known_committed` its own proof about truncation."""
+    old_brokers, new_brokers = (each_broker(state, get_rules("is_known_committed")) for state in (before, after))
+
+    def keep_commits(epoch: Any) -> Any:
+        return all_of(
+            implies(
+                before.visible[at].is_some & leaders_have_commit(before, old_brokers, at, epoch),
+                leaders_have_commit(after, new_brokers, at, epoch),
+            )
+            for at in before.visible
+        )
+
+    # The floors are spelled out, since z3 is slow to find those instances.
+    floors = [keep_commits(broker.floor) for _, broker in old_brokers]
+    return all_of(*floors, (keep_commits(epoch) for epoch in before.requests))

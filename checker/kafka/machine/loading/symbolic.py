@@ -13,7 +13,7 @@ covers logs of any length. `symbolic_machine` takes three steps:
 from __future__ import annotations
 
 import ast
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache, partial
 from pathlib import Path
@@ -46,6 +46,7 @@ from tidegauge.model.internal.switches import UNSTAGED, switched
 from tidegauge.model.kafka import state as kafka_state
 from tidegauge.model.kafka.bounds import LEAST
 from tidegauge.model.kafka.history import history_variables
+from tidegauge.model.kafka.lemmas.copies import is_known_committed, leaders_keep_commits
 from tidegauge.model.kafka.lemmas.logs import HINTS
 from tidegauge.model.kafka.lemmas.restated import ASSIGNED, Terms
 from tidegauge.model.kafka.lemmas.variants import enough_replicas_keep_commits
@@ -190,6 +191,12 @@ def _name_nodes(tree: ast.AST) -> list[ast.Name]:
     return [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
 
 
+def _list_hints(source: MachineSource) -> tuple[Callable[..., Any], ...]:
+    """The hint about known commits is costly, and so is offered only if a lemma may need it."""
+    lemma_text = source.path.read_bytes() + source.auxiliaries.guesses.encode()
+    return (*HINTS, leaders_keep_commits) if is_known_committed.__name__.encode() in lemma_text else HINTS
+
+
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
     """Return the copy's symbolic form, and its unknown bounds, each with its least value.
 
@@ -225,7 +232,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         domains={**kafka_state.domains(sizes), **copy.domains},
         mechanisms=mechanisms,
         meanings=describe_variables(original),
-        hint_functions=HINTS,
+        hint_functions=_list_hints(source),
         readings=partial(_list_variants, source, kafka_claims, mechanisms),
         recovery_conditions=copy.recovery_conditions,
         assignment=collect_restated_terms(copy.functions).get(ASSIGNED),
