@@ -83,7 +83,10 @@ def guess_lemmas(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
 
 
 def guess_single_atoms(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
-    """Guess only plain facts. With many calls, most longer clauses are true only of the samples, and slow to refute."""
+    """Guess that what was true when a step sent a message or set a variable still is, or that the epoch has moved on.
+
+    With many calls, most longer clauses are true only of the samples, and slow to refute.
+    """
     return _guess_and_prove(check, check, NO_AUXILIARIES, max_queries, Breadth.SINGLE_ATOMS)
 
 
@@ -250,7 +253,9 @@ def _select_guesses(
     edited_actions = edits.actions() if has_history and not redefines_lemma_helpers else None
     # An abort, or a number with too many values for the SAT encoding (`TooWide`), leads to the empty result below.
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
-        templates = edits.lemma_templates(is_extended=breadth is Breadth.WEAKER_CLAUSES)
+        templates = edits.lemma_templates(
+            is_extended=breadth is Breadth.WEAKER_CLAUSES, wants_record_facts=breadth is Breadth.SINGLE_ATOMS
+        )
         if breadth is Breadth.SINGLE_ATOMS:
             templates = [template.with_single_atoms() for template in templates]
         selection = select_guesses(

@@ -50,6 +50,7 @@ from tidegauge.checker.decide.plans.shared_rows import (
     GUESS_ABOUT_RECORDS,
     GUESS_AT_LENGTH,
     GUESS_BRIEFLY,
+    GUESS_FROM_GUARDS,
     GUESS_WITH_HISTORY,
     INDUCTION,
     INDUCTION_WITH_HISTORY,
@@ -214,6 +215,7 @@ _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     # time of the later rows. If such a proof covers only these bounds, `MACHINE` guesses with history after all.
     Block([GUESS_AT_LENGTH, learning_row(budgets.FIRST_LEARNING)], when=[c.needs_lemmas, adds_only_variables]),
     GUESS_WITH_HISTORY,  # these lemmas may read extra variables that record past epochs
+    GUESS_FROM_GUARDS,
 ]
 # Walks and sampling head for states in which Kafka's lemmas are false. They lack direction if the design makes those
 # false in ordinary runs. The learner finds bugs without those lemmas, so it then precedes the long searches.

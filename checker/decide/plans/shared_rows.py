@@ -87,7 +87,14 @@ GUESS_WITH_HISTORY: Final = Row(
     when=[is_machine, c.needs_lemmas, c.can_use_history],
     budget=budgets.FULL_GUESSING,
 )
-GUESS_LEMMAS: Final = Block([GUESS_ABOUT_RECORDS, GUESS_BRIEFLY, GUESS_WITH_HISTORY])
+#: The same guesses as `GUESS_ABOUT_RECORDS`. Without any history, they also prove a pushed high watermark.
+GUESS_FROM_GUARDS: Final = Row(
+    "guesses from guards",
+    guessing.guess_single_atoms,
+    when=[*_MAY_GUESS_WITHOUT_HISTORY, c.unless(guessing.copies_records)],
+    budget=budgets.FULL_GUESSING,
+)
+GUESS_LEMMAS: Final = Block([GUESS_ABOUT_RECORDS, GUESS_BRIEFLY, GUESS_WITH_HISTORY, GUESS_FROM_GUARDS])
 #: `GUESS_BRIEFLY` with a larger budget, and with weaker forms of the guesses that fail.
 GUESS_AT_LENGTH: Final = Row(
     "guesses", guessing.guess_and_weaken, when=_MAY_GUESS_WITHOUT_HISTORY, budget=budgets.FULL_GUESSING

@@ -271,7 +271,7 @@ class MachineEdits:
             pair.base.has_epoch_history and bool(pair.added_cells) and VARIABLES.keys().isdisjoint(pair.copy.variables)
         )
 
-    def lemma_templates(self, is_extended: bool = False) -> list[LemmaTemplate]:
+    def lemma_templates(self, is_extended: bool = False, wants_record_facts: bool = False) -> list[LemmaTemplate]:
         """Return what lemmas may be guessed about, such as each new kind of message."""
         from tidegauge.checker.kafka.machine.proofs.lemma_templates import LemmaTemplates
 
@@ -279,7 +279,8 @@ class MachineEdits:
             return []
         source = self._source
         mechanisms = build_lemma_mechanisms(self._pair, source.auxiliaries)
-        return [*LemmaTemplates(self._pair, self._find_distinct_types(), source.protocol(), mechanisms, is_extended)]
+        types = self._find_distinct_types()
+        return [*LemmaTemplates(self._pair, types, source.protocol(), mechanisms, is_extended, wants_record_facts)]
 
     def copies_records(self) -> bool:
         """Whether a new variable or message holds a record."""

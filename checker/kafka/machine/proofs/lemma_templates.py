@@ -74,7 +74,8 @@ class LemmaTemplates:
 
     If the prover has added history variables to `to_prove`, which remember earlier epochs, the `FACTS` about those are
     atoms too, such as `was_written(state, m.epoch, m.end)`: that epoch's leader had so long a log. Otherwise a design
-    that keeps records outside the logs gets the `RECORD_FACTS`. `mechanisms` are what its lemmas are staged with.
+    gets the `RECORD_FACTS` if it keeps records outside the logs, or on request. `mechanisms` are what its lemmas are
+    staged with.
 
     `is_extended` adds atoms that few proofs of safety need, such as how far two brokers have got in a common epoch.
     """
@@ -86,11 +87,12 @@ class LemmaTemplates:
         to_prove: Protocol,
         mechanisms: Mapping[str, object],
         is_extended: bool = False,
+        wants_record_facts: bool = False,
     ) -> None:
         self._is_extended = is_extended
         # `hidden` names the variables that the checker has added to the user's, and `VARIABLES` those of the history.
         self._has_history = VARIABLES.keys() <= {*to_prove._presentation.hidden}
-        self._has_record_facts = not self._has_history and copies_records(pair, variables)
+        self._has_record_facts = not self._has_history and (wants_record_facts or copies_records(pair, variables))
         self._pair = pair
         self._variables = variables
         user_lemmas, _ = pair.copy._as_given
@@ -279,6 +281,12 @@ class LemmaTemplates:
             broker_epoch = self._epoch_of(broker)
             is_in_epoch = _equality_atom(f"state.replicas[{role}].leader_epoch", epoch.text)
             atoms[is_in_epoch._replace(is_premise=True)] = ex.equal(broker_epoch, epoch.expr)
+            if self._has_record_facts:  # a handler often tests both
+                has_matched = f"({is_in_epoch.source} and not state.replicas[{role}].truncating)"
+                is_truncating = self._read("replicas", broker, "truncating")
+                atoms[Atom(has_matched, f"not {has_matched}", is_new=True, is_premise=True)] = ex.conjunction(
+                    (ex.equal(broker_epoch, epoch.expr), ex.negate(is_truncating))
+                )
             if isinstance(epoch.domain, Option):  # None is no index of `requests`
                 continue
             # `requests[e].leader` is the leader elected for epoch e. The message's epoch is unknown, so try every e.

@@ -1,0 +1,100 @@
+"""A fix in which a call carries records is proved without a written lemma, and its wrong versions are refuted."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from typed_edits import field, project
+
+from tidegauge.checker.kafka.machine.originals.small import SMALL
+from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.symbolic import symbolic_form
+from tidegauge.model.language import invariant
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+
+IMPORTS = "from typing import Annotated\n", "from typing import Annotated\nfrom tidegauge.model.plain import handler\n"
+PULL = """
+Log = Annotated[BoundedList[Entry], Range(0, log_size)]
+
+@action(by=Broker)
+async def pull(state: State, follower: Replica, leader: Replica) -> None:
+    own = state.replicas[follower]
+    require(follower != leader, own.leader == leader, not own.truncating)
+    asked_in = number(own.leader_epoch)
+    records = await read_committed(state, leader, asked_in)
+    require(own.leader_epoch == asked_in)
+    for record in records[len(own.log) :]:
+        append(own, record.id, record.epoch)
+    own.high_watermark = max(own.high_watermark, len(records))
+
+@handler(by=Broker)
+async def read_committed(state: State, leader: Replica, epoch: Epoch) -> Log:
+    own = state.replicas[leader]
+    require(own.leader_epoch == epoch, own.leader == leader)
+    return own.log[: own.high_watermark]
+
+actions = [
+    pull,
+"""
+ANNOUNCE = """
+@action(by=Broker)
+async def announce(state: State, leader: Replica, follower: Replica) -> None:
+    own = state.replicas[leader]
+    require(own.leader == leader, follower != leader, not own.is_busy)
+    own.is_busy = True
+    await listen(state, follower)
+    own.is_busy = False
+
+@handler(by=Broker)
+async def listen(state: State, follower: Replica) -> None:
+    require(state.replicas[follower].up)
+
+actions = [
+    announce,
+"""
+
+
+def write_design(code=PULL, *edits, spec=""):
+    return project("", (*IMPORTS, "actions = [\n", code, *edits), spec)
+
+
+def check_design():
+    checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
+    return checked, json.loads(Path("out.json").read_text(encoding="utf-8"))
+
+
+def test_a_batch_is_proved_by_guesses():
+    write_design()
+    guessed = tidegauge("lemmas", "mine", "--guess", "--workers=1")
+    assert (guessed.code, "are_committed(state, m.records)" in guessed.out) == (0, True)
+
+
+@pytest.mark.outside_ci
+def test_a_batch_is_proved_for_all_sizes_without_a_declaration():
+    assert "pull:acknowledged" in design_of(load_spec(write_design())).undeclared
+    checked, result = check_design()
+    assert checked.code == 0
+    assert {verdict["scope"]["log_size"] for verdict in result["invariants"].values()} == {"unbounded"}
+
+
+def test_a_batch_for_a_follower_that_has_not_truncated_is_refuted():
+    write_design(PULL.replace(", not own.truncating", ""))
+    checked, result = check_design()
+    assert (checked.code, result["verdict"]) == (1, "violated")
+
+
+def test_a_stall_after_one_lost_message_is_found_before_any_lemma_is_guessed(monkeypatch):
+    monkeypatch.setattr("tidegauge.checker.heuristics.learn.selection.select_guesses", None)
+    blocks_writes = "not own.log.is_full, state.next", "not own.is_busy, not own.log.is_full, state.next"
+    write_design(ANNOUNCE, *field("Broker", "is_busy: bool"), *blocks_writes)
+    checked, result = check_design()
+    assert (checked.code, result["invariants"]["Recoverability"]["verdict"]) == (1, "violated")
+
+
+@pytest.mark.parametrize("rule", SMALL.rules, ids=lambda rule: rule.__name__)
+def test_a_proof_for_all_sizes_can_state_each_rule(rule):
+    form, _ = symbolic_form(load_spec(project("", (), "")), ("replicas", "min_insync"))
+    assert form.predicate(invariant(rule)).term is not None
