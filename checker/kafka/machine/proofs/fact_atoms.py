@@ -6,7 +6,7 @@ A fact is a Python function of the state. Its atom has the call as its text, and
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from itertools import product
 from typing import Any, Final, cast
 
@@ -14,8 +14,11 @@ from tidegauge.checker.core.prove.guesses import Atom
 from tidegauge.checker.kafka.machine.proofs.template_values import Atoms, BrokersByRole, Entries, Value, group_by_type
 from tidegauge.model.kafka.history import FACTS, had_reached
 from tidegauge.model.kafka.lemmas import copies
+from tidegauge.model.language import any_of
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language.calls.roles import CALLS, MessageRole
 from tidegauge.model.language.domains import INT, Record, Scalar
+from tidegauge.model.language.messages.messages import networks
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.scalars import Member, number
 from tidegauge.model.language.staging.draft import Draft, being_staged
@@ -70,6 +73,29 @@ class FactAtoms:
             atoms[_make_atom(fact, texts, _are_fields(texts))._replace(is_about_records=True)] = expr
         return atoms
 
+    def state_waiting_actions(self, roles: BrokersByRole) -> Atoms:
+        """Return for each action with an `await` the atom that it waits, with these brokers as its first arguments."""
+        replica = self._replica_domain
+        network = networks(self._protocol.variables).get(CALLS)
+        #: For each action, the kinds of message in which it may wait, each with the fields of its brokers.
+        kinds_by_action: dict[str, dict[str, list[str]]] = {}
+        for kind in network._kinds.values() if network else ():
+            if kind.call and kind.call.is_awaited and kind.call.role is not MessageRole.ABANDONED:
+                domains = {**kind.keys, **kind.payload}
+                fields = [field for field in kind.call.parameters.values() if domains[field] == replica]
+                if len(fields) >= len(roles):
+                    kinds_by_action.setdefault(kind.call.action, {})[kind.name] = fields[: len(roles)]
+        brokers = [ex.constant(replica.code_of(name), replica.sort) for name in roles.values()]
+        atoms: Atoms = {}
+        for kinds in kinds_by_action.values():
+            tests = (
+                f"state.{CALLS}.{kind}.any({', '.join(map('{}={}'.format, fields, roles))})"
+                for kind, fields in kinds.items()
+            )
+            text = f"({' or '.join(tests)})"
+            atoms[Atom(text, f"not {text}", is_new=True)] = self._stage_fact(partial(_waits, kinds), *brokers)
+        return atoms
+
     def state_acknowledged_commits(self) -> Atoms:
         fact = copies.commits_were_acknowledged
         return {_make_atom(fact, [], is_stable=False)._replace(is_about_records=True): self._get_expr(fact)}
@@ -110,6 +136,13 @@ class FactAtoms:
         with being_staged(draft):
             state = view(Record(**protocol.variables), draft, base=0)
             return cast("ex.Expr", fact(state, *map(wrap, arguments)).expr)
+
+
+def _waits(fields_by_kind: Mapping[str, Sequence[str]], state: Any, *brokers: Any) -> Any:
+    return any_of(
+        getattr(state.calls, kind).any(**dict(zip(fields, brokers, strict=True)))
+        for kind, fields in fields_by_kind.items()
+    )
 
 
 def get_log_domain(variables: Mapping[str, Any]) -> Any:

@@ -169,6 +169,8 @@ class LemmaTemplates:
             for text, epoch in epochs.items():
                 atom = _equality_atom(f"{text}.leader_epoch", "state.replicas[replica].leader_epoch", is_new=False)
                 atoms[atom] = ex.equal(epoch, self._epoch_of(roles["replica"]))
+            if self._is_extended:
+                atoms |= self._facts.state_waiting_actions(roles)
             if self._is_extended and "other" in roles:
                 atoms |= self._session_atoms(roles["replica"], roles["other"])
             if self._tested_variables and "other" not in roles:
