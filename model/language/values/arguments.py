@@ -109,12 +109,18 @@ def name_declared_actor(protocol: Protocol, step: Step) -> str:
     return ""
 
 
+def list_named_nodes(protocol: Protocol, step: Step) -> list[str]:
+    """Name the participants among a step's arguments."""
+    return [
+        node_names(protocol, nodes).get(code, "")
+        for parameter, code in zip(protocol.action_named[step.action].parameters, step.arguments, strict=True)
+        if (nodes := node_domain(protocol, parameter.domain)) is not None
+    ]
+
+
 def name_first_node(protocol: Protocol, step: Step) -> str:
     """Name the first participant among a step's arguments, or else return ""."""
-    for parameter, code in zip(protocol.action_named[step.action].parameters, step.arguments, strict=True):
-        if (nodes := node_domain(protocol, parameter.domain)) is not None:
-            return node_names(protocol, nodes).get(code, "")
-    return ""
+    return next(iter(list_named_nodes(protocol, step)), "")
 
 
 def numbered_nodes(protocol: Protocol) -> list[Scalar]:
