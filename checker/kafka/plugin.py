@@ -18,8 +18,6 @@ from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.traits import Traits
 from tidegauge.checker.spec.user_protocol import UserSource
 
-#: The variant that a trace of a truncation policy names.
-
 
 def _make_traits(source: ProtocolSource) -> Traits:
     """Return the object that answers the checker's model-specific questions, such as which bounds to try."""

@@ -83,7 +83,7 @@ def _describe_model(result: Result) -> _Rows:
     yield _LONG | _REVIEW | _PARTIAL, Fact(findings.subject, findings.intended)
     yield _TRACE | _LONG | _REVIEW, Fact("sizes", findings.text(FindingKind.SIZES))
     yield _TRACE, Fact("assumes", "--verbose lists the assumptions." if holding and findings.found else "")
-    yield _UNDECIDED, Fact("assumes", "--verbose lists the assumptions, and any warnings.")
+    yield _UNDECIDED, Fact("assumes", "--verbose lists the assumptions, and any other warnings.")
     yield _REVIEW, Fact("vacuous", findings.text(Placement.HEADLINE))
 
 
@@ -98,7 +98,7 @@ def _list_warnings(result: Result, printed: Collection[Finding]) -> _Rows:
         is_about_pass = finding.kind in (FindingKind.UNDECLARED, FindingKind.RESTRICTED, FindingKind.UNREALISTIC)
         if finding.text not in printed_texts:
             yield (
-                _ALWAYS & ~_TRACE if is_about_pass else _ALWAYS,
+                (_ALWAYS & ~_TRACE) | _UNDECIDED if is_about_pass else _ALWAYS,
                 Fact("warning", locate_finding(finding), Style.WARNING),
             )
     outcome = result.outcome

@@ -85,7 +85,7 @@ class PathConditions:
         is_opaque = self._is_opaque
         find_maximum = self._find_maximum
         changes = self._system.changes(step)
-        cache_scans = _list_cache_scans(changes)
+        cache_scans = _list_cache_scans(step.guard, changes)
 
         def visit(
             node: Formula, test: Formula, condition: Formula, indices: Mapping[Formula, Formula]
@@ -181,16 +181,17 @@ def _has_number(formula: Formula) -> bool:
     return any(part.kind is f.CONSTANT and part.sort == INT and abs(part.value) > 1 for part in f.walk([formula]))
 
 
-def _list_cache_scans(changes: Mapping[tuple[object, ...], Formula]) -> set[Formula]:
+def _list_cache_scans(guard: Formula, changes: Mapping[tuple[object, ...], Formula]) -> set[Formula]:
     """Return the loops, without a number above 1, that compute the epoch cache after a batch.
 
     Each counts as one test. They are Kafka's rule for the cache, which nests three loops over offsets, and their paths
-    are too many to list. The paths of the batch itself are those of the log.
+    are too many to list. A loop that the guard or another variable depends on too is the user's, and keeps its paths.
     """
     parts = f.walk(value for path, value in changes.items() if "epoch_cache" in path)
     loops = [part for part in parts if part.kind >= f.ALL]
     is_batch = any(f.bound_name_of(loop) == "log_size" and loop.binder_depth > 2 for loop in loops)
-    return {loop for loop in loops if is_batch and not _has_number(loop)}
+    other_values = (value for path, value in changes.items() if "epoch_cache" not in path)
+    return {loop for loop in loops if is_batch and not _has_number(loop)}.difference(f.walk([guard, *other_values]))
 
 
 def _find_maximum(value: Formula) -> Formula | None:

@@ -6,6 +6,7 @@ from typed_edits import project
 
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.symbolic import symbolic_form
 
@@ -52,3 +53,22 @@ def test_both_stagings_agree(name):
 
 def test_the_export_keeps_the_meaning():
     walk_together(load_design("indexed"), steps=25)
+
+
+#: The last test matters only in a batch of four records.
+TESTED_BATCH = (
+    "if all(not 0 < own.high_watermark < len(own.log) < at or own.truncating for at in range(len(batch))):\n"
+    f"        {LOOPS['plain']}"
+)
+
+
+@pytest.mark.parametrize(("loop", "needs_longer_log"), [(LOOPS["plain"], False), (TESTED_BATCH, True)])
+def test_only_the_users_own_loops_call_for_a_longer_log(loop, needs_longer_log):
+    spec = load_spec(project("", ("actions = [\n", CATCH_UP.format(loop=loop)), BOUNDS))
+    unedited = {name for name in spec.vocabulary().actions if not name.endswith("resume")}
+    selection = {"replicas", "min_insync", "waiting_calls"}, unedited
+    steps = EditedSteps(spec, stage_edited_actions(spec, *selection), *selection)
+    resumptions = [step for step in steps.twins if step.action.name.endswith("resume")]
+    sizes = spec.all_bounds() | {"records": 4, "epochs": 4}
+    unreached = [steps.find_unreached_paths(resumptions, sizes | {"log_size": size}) for size in (3, 4)]
+    assert [*map(bool, unreached)] == [needs_longer_log, False]
