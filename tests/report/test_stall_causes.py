@@ -13,11 +13,11 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
 def assert_blames(spec, line, *texts, name=NAME):
-    """In the gate's sentence, its picture and its steps."""
+    """In the gate's sentence, its picture and the text around that."""
     assert tidegauge("gate", spec, f"--invariant={name}", "--workers=1", "--report=report").code == 1
     page = Path("report/index.html").read_text(encoding="utf-8")
-    for tag in ("table", "svg", "pre"):
-        part = page[page.index(f"<{tag}") : (page.rindex if tag == "pre" else page.index)(f"</{tag}>")]
+    table, picture = (page[page.index(f"<{tag}") : page.index(f"</{tag}>")] for tag in ("table", "svg"))
+    for part in (table, picture, page[page.index("<h3") :].replace(picture, "")):
         words = " ".join(html.unescape(re.sub("<[^>]*>", " ", part)).split())
         assert set(re.findall(r"[\w/]+\.py:\d+", words)) == {line}
         assert [each for each in texts if each not in words] == []
