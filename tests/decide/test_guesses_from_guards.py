@@ -5,8 +5,10 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from typed_edits import field, project
+from schedule import instead_of
+from typed_edits import field, project, redesign
 
+from tidegauge.checker.decide.methods.guessing import guess_with_history
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
@@ -98,3 +100,10 @@ def test_a_stall_after_one_lost_message_is_found_before_any_lemma_is_guessed(mon
 def test_a_proof_for_all_sizes_can_state_each_rule(rule):
     form, _ = symbolic_form(load_spec(project("", (), "")), ("replicas", "min_insync"))
     assert form.predicate(invariant(rule)).term is not None
+
+
+def test_a_pushed_high_watermark_needs_no_history(monkeypatch):
+    instead_of(monkeypatch, guess_with_history, lambda *_: ())
+    project("", redesign("pushed-watermark-fix"), "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2 }")
+    guessed = tidegauge("lemmas", "mine", "--guess", "--workers=1")
+    assert (guessed.code, "is_known_committed(state, m.high_watermark, m.epoch)" in guessed.out) == (0, True)

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import allow_memory, tidegauge
 from records import WITH_HISTORY, attempt_for, unedited
-from schedule import skip_later_searches
+from schedule import instead_of, skip_later_searches
 from typed_edits import COMMITS, after, field, project, redesign
 
 from tidegauge.checker.base.cache import Cache
@@ -18,6 +18,7 @@ from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.guesses import Auxiliaries
 from tidegauge.checker.decide.checks.spec_variants import add_auxiliaries
+from tidegauge.checker.decide.methods.guessing import guess_single_atoms
 from tidegauge.checker.kafka.machine.proofs import history
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.proof import CLUSTER
@@ -158,6 +159,7 @@ def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
         note_step(state, before)
 
     monkeypatch.setattr(history, "note_step", blocking)
+    instead_of(monkeypatch, guess_single_atoms, lambda *_: ())  # those guesses prove it without any history
     project("", redesign("pushed-watermark-fix"), TINY)
     assert run("lemmas", "--guess")[0] == 3
 
