@@ -63,7 +63,8 @@ def test_the_schema_finds_what_loading_refuses(mistake: str) -> None:
 def test_the_format_in_the_manual_loads() -> None:
     readme = (ROOT / "docs" / "reference.md").read_text(encoding="utf-8")
     full_model = (ROOT / "model/study/docs/specs.md").read_text(encoding="utf-8")
-    example, initial = re.findall(r"```toml\n(.*?)```", readme + full_model, re.DOTALL)
+    blocks = re.findall(r"```toml\n(.*?)```", readme + full_model, re.DOTALL)
+    example, initial = (block for block in blocks if not block.startswith("[scenarios."))
     spec = load_spec(written(example))
     assert (spec.expect["WeakIsr"], bounds_of(spec.at_quick_bounds())) == (Expectation(13), Bounds(epochs=2))
     in_the_text = {"initial", "protocol", "own_invariants", "sweep", "certify", "durable", "reliable", "scenarios"}

@@ -77,9 +77,11 @@ class FactAtoms:
         """Return for each action with an `await` the atom that it waits, with these brokers as its first arguments."""
         replica = self._replica_domain
         network = networks(self._protocol.variables).get(CALLS)
+        if network is None:
+            return {}
         #: For each action, the kinds of message in which it may wait, each with the fields of its brokers.
         kinds_by_action: dict[str, dict[str, list[str]]] = {}
-        for kind in network._kinds.values() if network else ():
+        for kind in network._kinds.values():
             if kind.call and kind.call.is_awaited and kind.call.role is not MessageRole.ABANDONED:
                 domains = {**kind.keys, **kind.payload}
                 fields = [field for field in kind.call.parameters.values() if domains[field] == replica]
