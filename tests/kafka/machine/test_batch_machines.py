@@ -55,9 +55,10 @@ def test_the_export_keeps_the_meaning():
     walk_together(load_design("indexed"), steps=25)
 
 
-#: The last test matters only in a batch of four records.
+#: A short batch can pass or fail the whole test, but its second half matters only with four records.
 TESTED_BATCH = (
-    "if all(not 0 < own.high_watermark < len(own.log) < at or own.truncating for at in range(len(batch))):\n"
+    "if all(batch[at].epoch <= number(own.leader_epoch)"
+    " and (not 0 < own.high_watermark < len(own.log) < at or own.truncating) for at in range(len(batch))):\n"
     f"        {LOOPS['plain']}"
 )
 
