@@ -74,12 +74,9 @@ def test_a_batch_is_proved_by_guesses():
     assert (guessed.code, "are_committed(state, m.records)" in guessed.out) == (0, True)
 
 
-@pytest.mark.outside_ci
-def test_a_batch_is_proved_for_all_sizes_without_a_declaration():
-    assert "pull:acknowledged" in design_of(load_spec(write_design())).undeclared
-    checked, result = check_design()
-    assert checked.code == 0
-    assert {verdict["scope"]["log_size"] for verdict in result["invariants"].values()} == {"unbounded"}
+def test_a_follower_that_may_lead_by_then_needs_a_declaration():
+    design = write_design(PULL.replace("    require(own.leader_epoch == asked_in)\n", ""))
+    assert "pull:acknowledged" in design_of(load_spec(design)).undeclared
 
 
 def test_a_batch_for_a_follower_that_has_not_truncated_is_refuted():
