@@ -111,11 +111,12 @@ def name_declared_actor(protocol: Protocol, step: Step) -> str:
 
 def list_named_nodes(protocol: Protocol, step: Step) -> list[str]:
     """Name the participants among a step's arguments."""
-    return [
-        node_names(protocol, nodes).get(code, "")
-        for parameter, code in zip(protocol.action_named[step.action].parameters, step.arguments, strict=True)
-        if (nodes := node_domain(protocol, parameter.domain)) is not None
-    ]
+    names = []
+    for parameter, code in zip(protocol.action_named[step.action].parameters, step.arguments, strict=True):
+        nodes = node_domain(protocol, parameter.domain)
+        if nodes is not None:
+            names.append(node_names(protocol, nodes).get(code, ""))
+    return names
 
 
 def name_first_node(protocol: Protocol, step: Step) -> str:
