@@ -6,7 +6,8 @@ Suppose that step 2 puts a vote from A to B into such a variable, and that B han
 a `Letter`. Its journey is a `Flight`, sent at 2 and ended at 5.
 
 A message arrives when a step has `received` it as an argument, or when a step of its receiver has `read` it, as in
-counting votes. Neither need remove the message. If it then arrives again or is lost, that is a further flight.
+counting votes. Neither need remove the message. If it then arrives again or is lost, that is a further flight. A step
+that is not known to be the receiver's ends no flight by reading, and is only listed in the flight's `reads`.
 
 A timeout sends and delivers nothing. The state keeps a request that has timed out under another kind, but the request
 keeps its flight. A response that has timed out is lost.
@@ -47,6 +48,7 @@ class Flight:
     abandoned: int | None = None  # the step since which its caller does not wait for it
     duplicated: int | None = None  # the step in which the network has made this copy
     left_over: int | None = None  # the step that has received the message before, and left it in the network
+    reads: tuple[int, ...] = ()  # the steps that have read it, and are not known to be its receiver's
 
     @property
     def fate(self) -> str:
@@ -58,8 +60,8 @@ class Flight:
 
     @property
     def label(self) -> str:
-        """Its text, for a place that shows its sending but not its timeout or its duplication."""
-        if self.abandoned or self.duplicated:
+        """Its text, for a place that shows its sending but not what has happened to it since."""
+        if self.abandoned or self.duplicated or self.reads:
             return f"{self.message.text}, {self.describe_origin()}"
         return self.message.text
 
@@ -73,6 +75,8 @@ class Flight:
         text = f"sent in step {self.sent}" if self.sent else "sent before the start"
         if self.duplicated:
             text += f", duplicated in step {self.duplicated}"
+        if reads := [str(step) for step in self.reads if number is None or step <= number]:
+            text += f", read in {'step' if len(reads) == 1 else 'steps'} {', '.join(reads)}"
         if self.abandoned is not None and (number is None or self.abandoned <= number):
             caller = self.message.receiver if self.message.is_answer else self.message.sender
             text += f"; {caller} {'does not wait' if self.abandoned == self.sent else 'no longer waits'} for it"
@@ -152,6 +156,8 @@ class MessageHistory:
             # A message to B has not arrived if the step that tests it is not known to be B's.
             if letter in messages.received or receiver in ("", actor):
                 self._receive(letter, receiver or actor or letter.variable)
+            elif (flight := self._in_network[letter][letter.older_copies]).ended is None:
+                flight.reads += (self._number,)
 
     def _receive(self, letter: Letter, receiver: str) -> None:
         flight = self._continue_flight(letter)

@@ -141,7 +141,7 @@ def action(
 
     `fault` marks an action, such as a crash, that the property `Recoverability` must not rely on for a recovery. In a
     machine (Kafka's model in one editable file), `by` names the actor: `Broker` for the broker that is the first
-    parameter, `Controller`, a subclass of `Actor`, or `Time`.
+    parameter, `Controller`, a subclass of `Actor`, or `Time`. In another protocol it names a `Struct` of the state.
     """
     if by is not None and not is_struct(by):
         raise ModelError(f"by={by!r} is no Struct", where=here(), instead="Write by=Broker or by=Controller")

@@ -6,7 +6,7 @@ import pytest
 
 from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.core.trace.compact import parse_step
-from tidegauge.checker.explain.diagram import follow
+from tidegauge.checker.explain.diagram import Diagram, Event, follow
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.sequence_diagram import Note
 
@@ -34,7 +34,7 @@ class Net(Messages):
 
 class State(Struct):
     clients: FullDict[Node, Client]
-    FIELD: ServerState
+    server: ServerState
     net: Net = Net().lossy()
 
 @action(by=Client)
@@ -52,7 +52,7 @@ def serve(state: State, m: Request) -> None:
 
 @action(by=ServerState)
 def work(state: State) -> None:
-    state.FIELD.is_busy = True
+    state.server.is_busy = True
 
 @invariant
 def fine(state: State) -> bool:
@@ -62,29 +62,56 @@ design = protocol("design", variables=State, actions=[ask, peek, serve, work], i
 """
 
 
-def draw(*steps, reader="Client", handler="ServerState", field="host"):
-    """Return each message's last step and fate, and the lines on which the steps stand."""
-    text = DESIGN.replace("READER", reader).replace("HANDLER", handler).replace("FIELD", field)
+def draw(*steps, reader="Client", handler="ServerState", edits=()):
+    """Return the messages, and the lines on which the steps stand."""
+    text = DESIGN.replace("READER", reader).replace("HANDLER", handler)
+    for old, new in edits:
+        assert old in text
+        text = text.replace(old, new)
     Path("design.py").write_text(text, "utf-8")
     protocol = load_spec("design.py").protocol()
     flights, rows = follow(replay(protocol, WALK, protocol.initial[0], [parse_step(protocol, step) for step in steps]))
     lines = [event.over for row in rows for event in row if isinstance(event, Note)]
-    return [(flight.ended, flight.fate) for flight in flights], lines
+    return flights, lines
 
 
 @pytest.mark.parametrize(
     ("reader", "line", "fates"),
     [
-        ("Client", ("A",), [(3, "lost")]),
-        ("None", (), [(3, "lost")]),
-        ("ServerState", ("Server",), [(2, "received"), (3, "lost")]),
+        ("Client", ("A",), [(3, "lost", (2,))]),
+        ("None", (), [(3, "lost", (2,))]),
+        ("ServerState", ("Server",), [(2, "received", ()), (3, "lost", ())]),
     ],
 )
 def test_a_tested_message_arrives_only_for_its_receiver_and_shows_its_loss(reader, line, fates):
-    assert draw("ask(me=A)", "peek(me=A)", "lose_request(m_sender=A)", reader=reader) == (fates, [("A",), line, ()])
+    flights, lines = draw("ask(me=A)", "peek(me=A)", "lose_request(m_sender=A)", reader=reader)
+    assert [(flight.ended, flight.fate, flight.reads) for flight in flights] == fates
+    assert lines == [("A",), line, ()]
 
 
-@pytest.mark.parametrize(("handler", "field"), [("ServerState", "host"), ("None", "server")])
-def test_an_actor_has_the_name_that_its_messages_give_it(handler, field):
-    _, lines = draw("ask(me=A)", "serve(m_sender=A)", "work()", handler=handler, field=field)
+@pytest.mark.parametrize(("reader", "line", "ended", "reads"), [("Client", ("B",), 2, ()), ("None", (), None, (2,))])
+def test_only_by_says_that_a_node_counts_its_messages(reader, line, ended, reads):
+    edits = [
+        ('receiver: Literal["Server"]', "receiver: Node"),
+        ("def ask(state: State, me: Node)", "def ask(state: State, me: Node, peer: Node)"),
+        ('receiver="Server"', "receiver=peer"),
+        ("any(sender=me)", "count(receiver=me) > 0"),
+    ]
+    (flight,), lines = draw("ask(me=A, peer=B)", "peek(me=B)", reader=reader, edits=edits)
+    assert lines == [("A",), line]
+    assert flight.ended == ended
+    assert flight.reads == reads
+    assert "read" not in flight.describe_origin(1)
+
+
+def test_a_message_that_its_sender_takes_back_is_removed_and_does_not_arrive():
+    edits = [("state.clients[me].has_asked = True", "state.net.request.discard(sender=me)")]
+    (flight,), _ = draw("ask(me=A)", "peek(me=A)", edits=edits)
+    assert flight.is_lost
+    assert Diagram((), (), (), {}).label_end(Event(flight)).startswith("removed")
+
+
+@pytest.mark.parametrize("handler", ["ServerState", "None"])
+def test_an_actor_has_the_name_that_its_messages_give_it(handler):
+    _, lines = draw("ask(me=A)", "serve(m_sender=A)", "work()", handler=handler)
     assert lines == [("A",), ("Server",), ("Server",)]

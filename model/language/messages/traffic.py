@@ -25,7 +25,7 @@ from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.evaluate import apply, enabled
 from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language.protocol import Protocol, State, Step
-from tidegauge.model.language.values.arguments import list_named_nodes, name_declared_actor, name_first_node, node_names
+from tidegauge.model.language.values.arguments import name_declared_actor, name_first_node, node_names
 from tidegauge.model.language.values.trees import shown_message
 
 
@@ -180,20 +180,14 @@ def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
     """Name who takes a step by its `by=`, or else by the ends of its messages. Return "" if neither says.
 
     A parameter says nothing by itself, since `grant(client)` may well be a step of the server. Nor does a test for a
-    message, which its sender may make too, unless the step names only the receiver, as in counting votes. Only Kafka's
-    model, which lists its own messages in flight, has the convention that an action names its broker first.
+    message, which its sender may make too. Only Kafka's model, which lists its own messages in flight, has the
+    convention that an action names its broker first.
     """
     if messages.fault:
         return ""
     if actor := name_declared_actor(protocol, step):
         return _find_alias(protocol, step, messages, actor)
-    named_nodes = list_named_nodes(protocol, step)
-
-    def names_only_receiver(message: Letter) -> bool:
-        sender, receiver = (name_endpoint(protocol, message, role) for role in (SENDER, RECEIVER))
-        return receiver in named_nodes and sender not in named_nodes
-
-    consumed = [message for message in messages.read if message in messages.removed or names_only_receiver(message)]
+    consumed = [message for message in messages.read if message in messages.removed]
     for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER), (consumed, RECEIVER)):
         names = {name_endpoint(protocol, message, role) for message in group} - {""}
         if len(names) == 1:

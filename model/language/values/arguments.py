@@ -109,19 +109,13 @@ def name_declared_actor(protocol: Protocol, step: Step) -> str:
     return ""
 
 
-def list_named_nodes(protocol: Protocol, step: Step) -> list[str]:
-    """Name the participants among a step's arguments."""
-    names = []
+def name_first_node(protocol: Protocol, step: Step) -> str:
+    """Name the first participant among a step's arguments, or else return ""."""
     for parameter, code in zip(protocol.action_named[step.action].parameters, step.arguments, strict=True):
         nodes = node_domain(protocol, parameter.domain)
         if nodes is not None:
-            names.append(node_names(protocol, nodes).get(code, ""))
-    return names
-
-
-def name_first_node(protocol: Protocol, step: Step) -> str:
-    """Name the first participant among a step's arguments, or else return ""."""
-    return next(iter(list_named_nodes(protocol, step)), "")
+            return node_names(protocol, nodes).get(code, "")
+    return ""
 
 
 def numbered_nodes(protocol: Protocol) -> list[Scalar]:

@@ -180,9 +180,11 @@ def test_nodes_of_any_domain_are_participants_and_panels_show_only_changes(domai
     timeline = acknowledged(*domains)
     diagram = timeline._space_time
     assert diagram.participants == names
-    assert [(each.sent, each.ended, each.fate) for each in diagram.flights] == [(1, 2, "received")]
-    assert diagram.rows[2][-1].over == names[1:]
+    assert [(each.sent, each.ended, each.reads) for each in diagram.flights] == [(1, None, (2,))]
+    assert diagram.rows[2][-1].over == ()
     shown = texts(svg_of(timeline))
+    assert "read in step 2" in " ".join(shown)
+    assert "in flight to" not in " ".join(shown)
     assert [shown.count(each) for each in ("in flight", "stored: no", "stored: yes", "net")] == [1, 2, 1, 0]
 
 
