@@ -165,6 +165,8 @@ class Action:
     fair_each: tuple[str, ...] | None = None
     #: The parameters that were declared as messages. Each has become one parameter for each key field: `m_ballot`.
     _messages: Mapping[str, Kind] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    # The fixed senders of the messages that it can send, such as "Server". Only pictures use them.
+    _sender_names: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     # Whether it is a fault, such as a crash, on which a recovery must not rely.
     _is_fault: bool = field(default=False, repr=False, kw_only=True)
     _by: Record | None = field(default=None, compare=False, repr=False, kw_only=True)  # the variables of its actor

@@ -111,7 +111,36 @@ def test_a_message_that_its_sender_takes_back_is_removed_and_does_not_arrive():
     assert Diagram((), (), (), {}).label_end(Event(flight)).startswith("removed")
 
 
-@pytest.mark.parametrize("handler", ["ServerState", "None"])
-def test_an_actor_has_the_name_that_its_messages_give_it(handler):
+@pytest.mark.parametrize(("handler", "name"), [("ServerState", "Server"), ("None", "ServerState")])
+def test_an_actor_is_named_by_the_messages_that_it_handles_and_not_by_its_field(handler, name):
     _, lines = draw("ask(me=A)", "serve(m_sender=A)", "work()", handler=handler)
-    assert lines == [("A",), ("Server",), ("Server",)]
+    assert lines == [("A",), ("Server",), (name,)]
+
+
+GREETING = """
+@action(by=ServerState)
+def greet(state: State, client: Node) -> None:
+    if state.server.is_busy:
+        state.net.hello.send(Hello(sender="SENDER", receiver=client))
+
+@invariant"""
+
+
+@pytest.mark.parametrize(
+    ("handler", "sender", "name"),
+    [
+        ("None", "Server", "Server"),
+        ("ServerState", "Server", "Server"),
+        ("ServerState", "Host", "ServerState"),
+        ("Client", "Server", "ServerState"),
+    ],
+)
+def test_an_actor_has_one_name_whether_or_not_its_step_sends(handler, sender, name):
+    hello = f'class Hello(Struct):\n    sender: Literal["{sender}"]\n    receiver: Node\n\n'
+    edits = [
+        ("class Net(Messages):", f"{hello}class Net(Messages):\n    hello: MessageSet[Hello]"),
+        ("\n@invariant", GREETING.replace("SENDER", sender)),
+        ("actions=[", "actions=[greet, "),
+    ]
+    _, lines = draw("work()", "greet(client=A)", handler=handler, edits=edits)
+    assert lines == [(name,), (name,)]

@@ -33,6 +33,7 @@ from tidegauge.model.language.messages import pairs
 from tidegauge.model.language.messages.messages import (
     COPIES,
     RECEIVER,
+    SENDER,
     Kind,
     Messages,
     find_network_variable,
@@ -111,6 +112,8 @@ class KindValue(StrictMethods):
         keys = tuple(fields[name] for name in kind.address)
         payload = {name: fields[name] for name in kind.payload}
         draft = draft_of("a message")
+        if SENDER in kind.ends and not draft.is_symbolic:
+            draft.sender_names.add(kind.ends[SENDER])
         # A key outside its domain, such as a receiver that is none, has no slot. Usually the action's guard rules that
         # out, so the first run only has `_put` ask for a proof. If that proof fails, the action is run again with
         # `checks_sent_keys`. With unknown bounds (`is_symbolic`), the overriding `_put` always tests the keys itself.

@@ -186,7 +186,7 @@ def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
     if messages.fault:
         return ""
     if actor := name_declared_actor(protocol, step):
-        return _find_alias(protocol, step, messages, actor)
+        return _find_alias(protocol, step, actor)
     consumed = [message for message in messages.read if message in messages.removed]
     for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER), (consumed, RECEIVER)):
         names = {name_endpoint(protocol, message, role) for message in group} - {""}
@@ -195,21 +195,27 @@ def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
     return name_first_node(protocol, step) if protocol._presentation.in_flight else ""
 
 
-def _find_alias(protocol: Protocol, step: Step, messages: Traffic, name: str) -> str:
-    """Return what messages call the step's declared actor. They may say "Server" for the class `ServerState`."""
+def _find_alias(protocol: Protocol, step: Step, name: str) -> str:
+    """Return what messages call the step's declared actor. They may say "Server" for the class `ServerState`.
+
+    All of the actor's actions count, so that it has one name in every step. To pick one of several names, or a name
+    that another actor has too, would be a guess.
+    """
     actor = protocol.action_named[step.action]._by
-    kinds = (kind for network in networks(protocol.variables).values() for kind in network._kinds.values())
-    ends = {end for kind in kinds for end in kind.ends.values()}
-    if actor is None or name != actor._class_name or name in ends:
+    if actor is None or name != actor._class_name:
         return name
-    ends -= {action._by._class_name for action in protocol.actions if action._by is not None}  # other actors
-    handled_kinds = (kind for action in protocol.actions if action._by is actor for kind in action._messages.values())
-    aliases = (
-        *(kind.ends.get(RECEIVER, "") for kind in handled_kinds),
-        *(end for end in sorted(ends) if protocol.variables.get(end.casefold()) is actor),
-        *(message.kind.ends.get(SENDER, "") for message in messages.sent),
-    )
-    return next((alias for alias in aliases if alias in ends), name)
+    aliases: set[str] = set()
+    taken_names: set[str] = set()
+    for action in protocol.actions:
+        receivers = {kind.ends[RECEIVER] for kind in action._messages.values() if RECEIVER in kind.ends}
+        if action._by is actor:
+            aliases |= {*receivers, *action._sender_names}
+        elif action._by is not None:
+            taken_names |= {*receivers, *action._sender_names, action._by._class_name}
+    kinds = (kind for network in networks(protocol.variables).values() for kind in network._kinds.values())
+    is_name_an_end = any(name in kind.ends.values() for kind in kinds)
+    aliases -= taken_names
+    return aliases.pop() if len(aliases) == 1 and not is_name_an_end else name
 
 
 def name_endpoint(protocol: Protocol, message: Letter, role: str) -> str:

@@ -92,6 +92,7 @@ class Draft(Source):
         self.choices: list[Choice] = []  # the conditions of branches, for coverage reports
         self.branches: list[tuple[Branch, Expr]] = []  # each with its whole path condition
         self.popped: list[Expr] = []  # the new length of each sequence that has been popped from
+        self.sender_names: set[str] = set()  # the fixed senders of the messages that it has sent
         self._ambiguities: list[Caution] = []  # the warnings of `note_ambiguity`
         self.is_ruled_out = False  # a required condition is false in every state
         self.impossible = False  # the parameters alone rule this step out

@@ -296,6 +296,7 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
     steps: list[Step] = []
     body = with_messages(function.function, declared)
     messages = messages_of(declared)
+    sender_names: set[str] = set()
     has_sensible_arguments = assigns = False
     for arguments in every_choice(parameters):
         argument_texts = {
@@ -309,6 +310,7 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
         if not draft.is_ruled_out:
             step = step_of(stage.record, draft, name, arguments)
             steps.append(replace(step, fair_where=_stage_fair_where(stage, function, parameters, arguments)))
+            sender_names |= draft.sender_names
         if draft.reads:
             gap_draft = stage.new_draft(shows_gaps=True, checks_sent_keys=draft.checks_sent_keys)
             _check_reads(stage, gap_draft, body, parameters, arguments)
@@ -331,6 +333,7 @@ def _stage_action(stage: _StagingContext, function: ActionFunction) -> tuple[Act
         fairness=function.fairness,
         fair_each=flat_names(function.fair_each, declared),
         _messages=messages,
+        _sender_names=frozenset(sender_names),
         _is_fault=function._is_fault,
         _by=function._by,
         _origin=function._origin,
