@@ -71,6 +71,7 @@ def test_the_end_key_shows_the_last_state_with_its_unchanged_values(lease, brows
     assert browser.value("document.querySelector('.frame.current .lanes').getBoundingClientRect().bottom") <= 800
     assert browser.value("(({ width, naturalWidth }) => width / naturalWidth)(document.images[1])") >= 0.89
     assert browser.value("document.documentElement.scrollWidth") <= width
+    assert "`" not in browser.text("#cause")
     assert browser.text("body").count("+ own.lease = True") == 1
 
 
