@@ -64,9 +64,7 @@ class Diagram:
         # The event has this step's words for the message. They may be empty, or only the end of the message's own
         # text, as "offset 1" is of "fetch, offset 1". The message's text then says more.
         text = flight.message.text if flight.message.text.endswith(event.text) else event.text
-        if flight.ended in flight.reads:
-            text = f"removed: {text}"
-        elif flight.is_lost and not event.text:
+        if flight.is_lost and not event.text:
             text = f"{flight.fate if self.networks else 'never applied'}: {text}"
         if flight.is_late:
             return f"LATE, {flight.describe_origin()}: {text}"

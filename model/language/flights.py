@@ -56,6 +56,8 @@ class Flight:
             return "in flight"
         if self.is_replaced:
             return "replaced"
+        if self.ended in self.reads:  # its receiver may have taken it, or its sender may have taken it back
+            return "removed"
         return "lost" if self.is_lost else "received"
 
     @property

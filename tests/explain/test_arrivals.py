@@ -104,11 +104,13 @@ def test_only_by_says_that_a_node_counts_its_messages(reader, line, ended, reads
     assert "read" not in flight.describe_origin(1)
 
 
-def test_a_message_that_its_sender_takes_back_is_removed_and_does_not_arrive():
+@pytest.mark.parametrize(("reader", "line"), [("Client", ("A",)), ("None", ())])
+def test_a_message_that_its_sender_takes_back_is_removed_and_does_not_arrive(reader, line):
     edits = [("state.clients[me].has_asked = True", "state.net.request.discard(sender=me)")]
-    (flight,), _ = draw("ask(me=A)", "peek(me=A)", edits=edits)
-    assert flight.is_lost
-    assert Diagram((), (), (), {}).label_end(Event(flight)).startswith("removed")
+    (flight,), lines = draw("ask(me=A)", "peek(me=A)", reader=reader, edits=edits)
+    assert lines == [("A",), line]
+    assert flight.fate == "removed"
+    assert Diagram((), (), (), {}, ("net",)).label_end(Event(flight)).startswith("removed")
 
 
 @pytest.mark.parametrize(("handler", "name"), [("ServerState", "Server"), ("None", "ServerState")])

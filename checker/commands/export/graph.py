@@ -48,7 +48,7 @@ _ASIDE: Final = {"style": "rounded,filled,dashed", "color": "#9aa5b1", "fillcolo
 _TRACE_EDGE: Final = {"weight": "50", "penwidth": "2"}  # the trace goes straight down, whatever else there is
 _ASIDE_EDGE: Final = {"style": "dashed", "color": "#9aa5b1", "fontcolor": "#616e7c"}
 _MESSAGE_EDGE: Final = {"style": "dotted", "color": "#0b5cad", "fontcolor": "#0b5cad", "fontsize": "9", "weight": "0"}
-_ARROWHEADS: Final = {"received": "vee", "lost": "tee", "replaced": "tee", "in flight": "odot"}
+_ARROWHEADS: Final = {"received": "vee", "lost": "tee", "replaced": "tee", "removed": "tee", "in flight": "odot"}
 
 
 # DOT
@@ -192,7 +192,7 @@ def _message_attributes(flight: Flight) -> dict[str, str]:
         "receiver": flight.message.receiver,
         "sent": str(flight.sent),
         "ended": "" if flight.ended is None else str(flight.ended),
-        "fate": "lost" if flight.is_lost else flight.fate,
+        "fate": "lost" if flight.is_replaced else flight.fate,
         "replaced": "true" if flight.is_replaced else "false",
         "abandoned": "" if flight.abandoned is None else str(flight.abandoned),
     }

@@ -24,7 +24,7 @@ WIDE_LINE: Final = 72  # of a text over all participants
 EMPTY: Final = "#160;"
 NAMELESS: Final = "state"  # the participant for notes if the protocol names none
 #: By a message's fate. A response has a further dash.
-_ARROWS: Final = {"received": "->>", "lost": "-x", "replaced": "-x", "in flight": "-)"}
+_ARROWS: Final = {"received": "->>", "lost": "-x", "replaced": "-x", "removed": "-x", "in flight": "-)"}
 
 _PLAIN_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*")
 # `wrap:` is a command to Mermaid.

@@ -354,7 +354,8 @@ def explain_signs(diagram: Diagram, timeline: Timeline) -> list[str]:
         "LATE: overtaken": any(flight.is_late and not flight.is_lost for flight in flights),
         "○: still in flight": any(flight.ended is None and not flight.reads for flight in flights),
         "○: read and left in the network": any(flight.ended is None and flight.reads for flight in flights),
-        "×: lost or never applied": any(flight.is_lost for flight in flights),
+        "×: lost or never applied": any(flight.is_lost and flight.fate != "removed" for flight in flights),
+        "×: read and removed": any(flight.fate == "removed" for flight in flights),
         "dotted line: down": any(drawn.lane.dimmed for frame in timeline.frames[:-1] for drawn in frame.lanes),
         "red bar: repeats forever": timeline.is_repeated(len(timeline.frames) - 1),
     }

@@ -179,16 +179,15 @@ def _has_same_effect(protocol: Protocol, step: Step, before: State, after: State
 def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
     """Name who takes a step by its `by=`, or else by the ends of its messages. Return "" if neither says.
 
-    A parameter says nothing by itself, since `grant(client)` may well be a step of the server. Nor does a test for a
-    message, which its sender may make too. Only Kafka's model, which lists its own messages in flight, has the
+    A parameter says nothing by itself, since `grant(client)` may well be a step of the server. Nor does testing or
+    removing a message, which its sender may do too. Only Kafka's model, which lists its own messages in flight, has the
     convention that an action names its broker first.
     """
     if messages.fault:
         return ""
     if actor := name_declared_actor(protocol, step):
         return _find_alias(protocol, step, actor)
-    consumed = [message for message in messages.read if message in messages.removed]
-    for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER), (consumed, RECEIVER)):
+    for group, role in ((messages.received, RECEIVER), (messages.sent, SENDER)):
         names = {name_endpoint(protocol, message, role) for message in group} - {""}
         if len(names) == 1:
             return names.pop()
