@@ -25,6 +25,7 @@ from tidegauge.model.language.messages.traffic import (
     Letter,
     Traffic,
     count_messages,
+    is_taken_by_another,
     name_actor,
     name_endpoint,
     parameters,
@@ -156,7 +157,8 @@ class MessageHistory:
         for letter in (*messages.received, *messages.read):
             receiver = name_endpoint(self._protocol, letter, RECEIVER)
             # A message to B has not arrived if the step that tests it is not known to be B's.
-            if letter in messages.received or receiver in ("", actor):
+            is_handled = letter in messages.received and not is_taken_by_another(self._protocol, letter, actor)
+            if is_handled or receiver in ("", actor):
                 self._receive(letter, receiver or actor or letter.variable)
             elif (flight := self._in_network[letter][letter.older_copies]).ended is None:
                 flight.reads += (self._number,)

@@ -45,6 +45,7 @@ from tidegauge.model.language.messages.messages import RECEIVER, SENDER, Message
 from tidegauge.model.language.messages.traffic import (
     Letter,
     count_messages,
+    is_taken_by_another,
     name_actor,
     name_endpoint,
     parameters,
@@ -255,9 +256,13 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     messages = messages.without_calls()
     if messages.fault and messages.received:
         return f"The network {messages.fault}s {_format_messages(messages.received)}."
-    # A step receives the messages that are its arguments, and reads any others that it depends on.
+    # A step receives the messages that are its arguments, unless they are for another, and reads any others that it
+    # depends on.
+    actor = name_actor(protocol, step, messages)
+    taken = [message for message in messages.received if is_taken_by_another(protocol, message, actor)]
+    received = [message for message in messages.received if message not in taken]
     dropped = [message for message in messages.dropped if message not in messages.replaced]
-    parts = {"receives": messages.received, "reads": messages.read, "discards": dropped, "sends": messages.sent}
+    parts = {"receives": received, "reads": [*taken, *messages.read], "discards": dropped, "sends": messages.sent}
     parts["the network loses"] = messages.replaced
     text = "; ".join(f"{verb} {_format_messages(group)}" for verb, group in parts.items() if group)
     if not text:

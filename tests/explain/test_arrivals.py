@@ -8,6 +8,7 @@ from tidegauge.checker.core.trace import WALK, replay
 from tidegauge.checker.core.trace.compact import parse_step
 from tidegauge.checker.explain.diagram import Diagram, Event, follow
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.language.flights import describe_steps
 from tidegauge.model.language.sequence_diagram import Note
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -62,15 +63,19 @@ design = protocol("design", variables=State, actions=[ask, peek, serve, work], i
 """
 
 
-def draw(*steps, reader="Client", handler="ServerState", edits=()):
-    """Return the messages, and the lines on which the steps stand."""
+def run(*steps, reader="Client", handler="ServerState", edits=()):
     text = DESIGN.replace("READER", reader).replace("HANDLER", handler)
     for old, new in edits:
         assert old in text
         text = text.replace(old, new)
     Path("design.py").write_text(text, "utf-8")
     protocol = load_spec("design.py").protocol()
-    flights, rows = follow(replay(protocol, WALK, protocol.initial[0], [parse_step(protocol, step) for step in steps]))
+    return replay(protocol, WALK, protocol.initial[0], [parse_step(protocol, step) for step in steps])
+
+
+def draw(*steps, **options):
+    """Return the messages, and the lines on which the steps stand."""
+    flights, rows = follow(run(*steps, **options))
     lines = [event.over for row in rows for event in row if isinstance(event, Note)]
     return flights, lines
 
@@ -146,3 +151,32 @@ def test_an_actor_has_one_name_whether_or_not_its_step_sends(handler, sender, na
     ]
     _, lines = draw("work()", "greet(client=A)", handler=handler, edits=edits)
     assert lines == [(name,), (name,)]
+
+
+@pytest.mark.parametrize(
+    ("sender", "receiver", "fate", "verb"),
+    [("A", "B", "removed", "reads"), ("B", "B", "removed", "reads"), ("B", "A", "received", "receives")],
+)
+def test_a_parameter_does_not_arrive_if_by_names_another_node(sender, receiver, fate, verb):
+    edits = [
+        ('receiver: Literal["Server"]', "receiver: Node"),
+        ("def ask(state: State, me: Node)", "def ask(state: State, me: Node, peer: Node)"),
+        ('receiver="Server"', "receiver=peer"),
+        ("def serve(state: State,", "def serve(state: State, me: Node,"),
+    ]
+    steps = f"ask(me={sender}, peer={receiver})", f"serve(me=A, m_sender={sender}, m_receiver={receiver})"
+    trace = run(*steps, handler="Client", edits=edits)
+    assert [flight.fate for flight in follow(trace)[0]] == [fate]
+    assert [*describe_steps(trace.protocol, trace.steps, trace.states)][1].startswith(f"serve(me=A) {verb} request")
+
+
+def test_an_actor_that_takes_back_its_message_is_not_named_after_the_receiver():
+    edits = [
+        ("sender: Node", 'sender: Literal["Primary"]'),
+        ("@action(by=Client)\ndef ask", "@action(by=ServerState)\ndef ask"),
+        ("Request(sender=me,", 'Request(sender="Primary",'),
+        ("any(sender=me)", "any()"),
+    ]
+    (flight,), lines = draw("ask(me=A)", "serve()", edits=edits)
+    assert lines == [("Primary",), ("Primary",)]
+    assert flight.fate == "removed"

@@ -194,6 +194,19 @@ def name_actor(protocol: Protocol, step: Step, messages: Traffic) -> str:
     return name_first_node(protocol, step) if protocol._presentation.in_flight else ""
 
 
+def is_taken_by_another(protocol: Protocol, message: Letter, actor: str) -> bool:
+    """Whether the actor of a step that has this message as an argument is known not to be its receiver.
+
+    That holds for its sender, and for another node. Any other name may be a second name of the receiver.
+    """
+    sender, receiver = (name_endpoint(protocol, message, role) for role in (SENDER, RECEIVER))
+    if message.kind.call or not actor or receiver in ("", actor):
+        return False
+    domain = message.kind.record.fields.get(RECEIVER)
+    nodes = node_names(protocol, domain.without_none).values() if isinstance(domain, Scalar) else ()
+    return actor == sender or actor in nodes
+
+
 def _find_alias(protocol: Protocol, step: Step, name: str) -> str:
     """Return what messages call the step's declared actor. They may say "Server" for the class `ServerState`.
 
@@ -206,7 +219,10 @@ def _find_alias(protocol: Protocol, step: Step, name: str) -> str:
     aliases: set[str] = set()
     taken_names: set[str] = set()
     for action in protocol.actions:
-        receivers = {kind.ends[RECEIVER] for kind in action._messages.values() if RECEIVER in kind.ends}
+        # An actor that takes back its own message is not that message's receiver.
+        own_names = {end for other in protocol.actions if other._by is action._by for end in other._sender_names}
+        handled = (kind for kind in action._messages.values() if kind.ends.get(SENDER) not in own_names)
+        receivers = {kind.ends[RECEIVER] for kind in handled if RECEIVER in kind.ends}
         if action._by is actor:
             aliases |= {*receivers, *action._sender_names}
         elif action._by is not None:
