@@ -263,6 +263,8 @@ def _overtakes(other: Flight, flight: Flight) -> bool:
     if other.fate != "received" or flight.ended is None or _channel(other.message) != _channel(flight.message):
         return False
     assert other.ended is not None
+    if flight.left_over and (flight.sent, flight.message) == (other.sent, other.message):  # its own earlier arrival
+        return False
     if flight.sent == other.sent and flight.message.is_answer and other.message.is_answer:  # parts of one response
         return False
     if flight.is_lost:

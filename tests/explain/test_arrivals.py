@@ -180,3 +180,9 @@ def test_an_actor_that_takes_back_its_message_is_not_named_after_the_receiver():
     (flight,), lines = draw("ask(me=A)", "serve()", edits=edits)
     assert lines == [("Primary",), ("Primary",)]
     assert flight.fate == "removed"
+
+
+def test_a_message_that_arrives_twice_does_not_overtake_itself():
+    edits = [("state.net.request.discard(m)", "state.server.is_busy = not state.server.is_busy")]
+    flights, _ = draw("ask(me=A)", "serve(m_sender=A)", "serve(m_sender=A)", edits=edits)
+    assert [(flight.ended, flight.is_late) for flight in flights] == [(2, False), (3, False)]
