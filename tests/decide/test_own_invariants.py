@@ -62,3 +62,61 @@ def test_learned_lemmas_cost_no_proof_for_all_sizes_whether_new_or_cached():
         assert all(is_for_all_sizes(verdict._bounds) for verdict in outcome.invariants)
         assert outcome._account.has_history
         assert outcome._account.guesses
+
+
+CONSUMER = """
+class Consumer(Actor):
+    position: Offset
+    seen: dict[RecordId, Offset]
+
+class State(Struct):"""
+READ = """
+@action(by=Consumer)
+async def consume(state: State, replica: Replica, offset: Offset) -> None:
+    own = state.consumer
+    id_ = await read(state, replica, offset)
+    own.seen[id_] = offset
+
+@handler(by=Broker)
+async def read(state: State, replica: Replica, offset: Offset) -> RecordId:
+    own = state.replicas[replica]
+    require(own.up, offset < own.high_watermark, offset < len(own.log))
+    return own.log[offset].id
+
+@invariant
+def is_kept(state: State) -> bool:
+    seen = state.consumer.seen
+    return all(
+        seen[id_] < len(state.replicas[each].log) for id_ in seen for each in Replica if is_current_leader(state, each)
+    )
+"""
+POLL = """
+@action(by=Consumer)
+async def consume(state: State, leader: Replica) -> None:
+    end = await latest_offset(state, leader)
+    state.consumer.position = end
+
+@handler(by=Broker)
+async def latest_offset(state: State, leader: Replica) -> Offset:
+    require(state.replicas[leader].leader == leader)
+    return state.replicas[leader].high_watermark
+
+@invariant
+def is_kept(state: State) -> bool:
+    position = state.consumer.position
+    return all(position <= len(state.replicas[each].log) for each in Replica if is_current_leader(state, each))
+"""
+
+
+@pytest.mark.parametrize("code", [READ, POLL], ids=["records", "offset"])
+def test_what_a_client_holds_is_guessed_to_be_committed_for_all_sizes(code):
+    edits = (
+        *("import Annotated\n", "import Annotated\nfrom tidegauge.model.plain import Actor, handler\n"),
+        *("\nclass State(Struct):", CONSUMER),
+        *("    quorum: Controller\n", "    quorum: Controller\n    consumer: Consumer\n"),
+        *("actions = [", f"{code}\n\nactions = [\n    consume,"),
+        *("invariants=[", "invariants=[is_kept, "),
+    )
+    outcome = check_as_command(load(edits, "progress = []"))
+    assert all(is_for_all_sizes(verdict._bounds) for verdict in outcome.invariants)
+    assert outcome._account.guesses

@@ -14,7 +14,7 @@ from tidegauge.checker.core.prove.guesses import Atom
 from tidegauge.checker.kafka.machine.proofs.template_values import Atoms, BrokersByRole, Entries, Value, group_by_type
 from tidegauge.model.kafka.history import FACTS, had_reached
 from tidegauge.model.kafka.lemmas import copies
-from tidegauge.model.language import any_of
+from tidegauge.model.language import any_of, maximum, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.calls.roles import CALLS, MessageRole
 from tidegauge.model.language.domains import INT, Record, Scalar
@@ -71,6 +71,20 @@ class FactAtoms:
             texts = [each.text if isinstance(each, Entries) else each.number_text for each in arguments]
             expr = self._get_expr(fact, *(each if isinstance(each, Entries) else each.expr for each in arguments))
             atoms[_make_atom(fact, texts, _are_fields(texts))._replace(is_about_records=True)] = expr
+        return atoms | self._state_acknowledgements(values)
+
+    def _state_acknowledgements(self, values: Sequence[Value]) -> Atoms:
+        """Return that a new id is acknowledged, at all or at a new offset. Kafka's lemmas then keep that record."""
+        by_type = group_by_type(_list_subjects(values))
+        atoms: Atoms = {}
+        for record in by_type["RecordId"]:
+            text = f"number(state.acknowledged.get({record.text}))"
+            offset = self._get_expr(_find_acknowledged_offset, record.expr)
+            conditions = {f"{text} >= 0": ex.at_most(ex.constant(0), offset)}
+            conditions |= {f"{text} == {end.number_text}": ex.equal(offset, end.expr) for end in by_type["Offset"]}
+            conditions |= {f"{text} < {end.number_text}": ex.less(offset, end.expr) for end in by_type["Offset"]}
+            for source, expr in conditions.items():
+                atoms[Atom(source, f"not {source}", is_new=True, is_about_records=True)] = expr
         return atoms
 
     def state_waiting_actions(self, roles: BrokersByRole) -> Atoms:
@@ -103,9 +117,7 @@ class FactAtoms:
         return {_make_atom(fact, [], is_stable=False)._replace(is_about_records=True): self._get_expr(fact)}
 
     def _list_calls_on_records(self, values: Sequence[Value]) -> Iterator[tuple[Any, ...]]:
-        # The template of a message leaves the variables to the other templates.
-        fields = [value for value in values if _are_fields([value.text])]
-        subjects = [value for value in fields or values if value.is_new]
+        subjects = _list_subjects(values)
         by_type = group_by_type(value for value in subjects if not value.length_of)
         offsets = by_type["Offset"]
         lengths = [value for value in subjects if value.length_of]
@@ -117,9 +129,13 @@ class FactAtoms:
         yield from product([copies.are_committed], logs, [*offsets, *lengths])
         yield from product([copies.is_committed], offsets, by_type["RecordId"], by_type["Epoch"])
         # Only the machine with storage has a lemma that says this of its high watermarks.
-        watermarks = [] if fields else [value for value in values if value.text.endswith(".high_watermark")]
+        is_message = any(_are_fields([value.text]) for value in values)
+        watermarks = [] if is_message else [value for value in values if value.text.endswith(".high_watermark")]
         ends = [*offsets, *lengths, *watermarks]
         yield from product([copies.is_known_committed], ends, by_type["Epoch"] or _list_floors(values))
+        # An offset that has left its broker, as for a client, is known only to every later leader.
+        controller_epochs = [value for value in values if value.text == "state.quorum.leader_epoch"]
+        yield from product([copies.is_known_committed], offsets, controller_epochs)
         if "deleted_records" in self._protocol.variables:
             yield from product([copies.were_deleted], [*offsets, *lengths])
 
@@ -138,6 +154,16 @@ class FactAtoms:
         with being_staged(draft):
             state = view(Record(**protocol.variables), draft, base=0)
             return cast("ex.Expr", fact(state, *map(wrap, arguments)).expr)
+
+
+def _find_acknowledged_offset(state: Any, record: Any) -> Any:
+    return maximum(where(key == record, state.acknowledged[key] + 0, -1) for key in state.acknowledged)  # None is -1
+
+
+def _list_subjects(values: Sequence[Value]) -> list[Value]:
+    """Return the new values. The template of a message leaves the variables to the other templates."""
+    fields = [value for value in values if _are_fields([value.text])]
+    return [value for value in fields or values if value.is_new]
 
 
 def _waits(fields_by_kind: Mapping[str, Sequence[str]], state: Any, *brokers: Any) -> Any:

@@ -25,7 +25,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from itertools import combinations, permutations
+from itertools import combinations, permutations, product
 from typing import Final, cast
 
 from tidegauge.checker.core.prove.guesses import Atom, LemmaTemplate
@@ -118,6 +118,8 @@ class LemmaTemplates:
         yield from (
             self._actor_template(name, actor.key) for name, actor in self._pair.declared_actors.items() if actor.key
         )
+        if self._has_record_facts:
+            yield from self._list_entry_templates(brokers)
         # A network is a variable that holds the messages in flight. Each kind of message in it gets a template.
         for variable, domain in networks(self._pair.copy.variables).items():
             yield from (self._message_template(variable, kind) for kind in domain._kinds.values())
@@ -193,6 +195,48 @@ class LemmaTemplates:
         return _make_template(
             _LEMMA_SOURCE.format(name=self._reserve_name(name), parameters="own", all_fit=all_fit), instances
         )
+
+    def _list_entry_templates(self, brokers: list[str]) -> Iterator[LemmaTemplate]:
+        """Yield a template for each new set, dict or list whose keys are offsets or ids of records."""
+        owners = ["quorum", "replicas", *(name for name, actor in self._pair.declared_actors.items() if not actor.key)]
+        for owner in owners:
+            for field, domain in self._record_domain(owner).fields.items():
+                key_domain = _find_key_domain(domain)
+                is_new = f"{owner}.{field}" not in self._pair.base.variables
+                if is_new and key_domain and domain != get_log_domain(self._variables):
+                    yield self._entry_template(owner, field, key_domain, brokers)
+
+    def _entry_template(self, owner: str, field: str, key_domain: Scalar, brokers: list[str]) -> LemmaTemplate:
+        """Return the template over each `replica`, and each `key` that one container has."""
+        domain = self._record_domain(owner).fields[field]
+        text = f"state.replicas[replica].{field}" if owner == "replicas" else f"state.{owner}.{field}"
+        instances = []
+        for broker, code in product(brokers, key_domain.codes()):
+            roles = {"replica": broker}
+            container = (owner, broker, field) if owner == "replicas" else (owner, field)
+            path = (*container, key_domain.show(code))
+            if not any(names[: len(path)] == path for names in self._new_paths):  # the key is beyond these bounds
+                continue
+            values = [Value("key", ex.constant(code), key_domain, is_new=True), *self._values_of_actors(roles)]
+            if isinstance(domain, Set):
+                has_key = self._read(*path)
+            elif isinstance(domain, Sequence):
+                has_key = ex.less(ex.constant(code), self._read(*container, "length"))
+                values += self._scalars_in(domain.element, path, f"{text}[key]", roles)
+            else:
+                values += self._scalars_in(domain.value, path, f"{text}[key]", roles)
+                is_sparse = domain._is_sparse and path in self._cells
+                has_key = (
+                    ex.negate(ex.equal(self._read(*path), reset_value(self._cells[path]))) if is_sparse else ex.TRUE
+                )
+            instances.append((has_key, self._make_atoms(values, roles)))
+        keys = f"range(len({text}))" if isinstance(domain, Sequence) else text
+        source = _LEMMA_SOURCE.format(
+            name=self._reserve_name(field),
+            parameters="replica: Replica, key: int",
+            all_fit=f"all(fits(replica, key) for replica in state.replicas for key in {keys})",
+        )
+        return _make_template(source, instances)
 
     def _unstarted_atoms(self, replica: str) -> Atoms:
         """Return the atom that the leader of the replica's epoch has yet to start it.
@@ -435,6 +479,18 @@ class LemmaTemplates:
         if self._has_record_facts:
             atoms |= self._facts.apply_to_records(values)
         return atoms
+
+
+def _find_key_domain(domain: Domain) -> Scalar | None:
+    """Return the type of a container's keys, if they are offsets or ids of records."""
+    match domain:
+        case Sequence(capacity=capacity):
+            key_domain = Range(0, capacity)
+        case Set(key_domain) | Map(key_domain, _):
+            pass
+        case _:
+            return None
+    return key_domain if has_type(key_domain, "Offset") or has_type(key_domain, "RecordId") else None
 
 
 def _list_tested_variables(pair: MachinePair) -> set[str]:
