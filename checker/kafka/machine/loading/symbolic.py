@@ -192,9 +192,10 @@ def _name_nodes(tree: ast.AST) -> list[ast.Name]:
 
 
 def _list_hints(source: MachineSource) -> tuple[Callable[..., Any], ...]:
-    """The hint about known commits is costly, and so is offered only if a lemma may need it."""
+    """The hint about known commits is costly, and so is offered only if a lemma may need it. It lists the brokers."""
     lemma_text = source.path.read_bytes() + source.auxiliaries.guesses.encode()
-    return (*HINTS, leaders_keep_commits) if is_known_committed.__name__.encode() in lemma_text else HINTS
+    may_be_needed = is_known_committed.__name__.encode() in lemma_text
+    return (*HINTS, leaders_keep_commits) if may_be_needed and not source.is_any_cluster else HINTS
 
 
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
