@@ -10,7 +10,7 @@ from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.findings.dismissals import add_guesses, dismiss_provisionally
 from tidegauge.checker.decide.methods.findings.examples import find_examples
 from tidegauge.checker.decide.partial_results import current_results
-from tidegauge.checker.kafka.restrictions.design import COMPARING, design_of
+from tidegauge.checker.kafka.restrictions.design import COMPARING, design_of, raise_bounds_above_constants
 from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.symbolic import fixed_fault_counts, lifted_bounds
@@ -32,7 +32,8 @@ def announce_declarations(check: BoundedCheck) -> None:
         with check.stages.show_side_work("Comparing with the original"), check.clock.phase(COMPARING):
             findings = replace(design_of(check.spec, any_size=any_size), recovers=check.recovery is not None)
             keys = [difference.key for difference in findings.differences]
-            dismissals = dismiss_provisionally(add_guesses(check.spec, check.notes.auxiliaries), keys)
+            compared_spec = raise_bounds_above_constants(check.spec, any_size)  # its steps are staged and compared
+            dismissals = dismiss_provisionally(add_guesses(compared_spec, check.notes.auxiliaries), keys)
             findings = replace(findings, found=(*findings.found, *dismissals))
             findings = replace(findings, found=(*findings.found, *find_examples(check.spec, findings)))
         warnings = [

@@ -318,7 +318,8 @@ class MachineEdits:
 
     def assumption_changes(self) -> Iterator[ChangedAssumption]:
         """Return the edits that could make a pass misleading, at these bounds."""
-        return iter(_cached_changed_assumptions(self._source, self._source._definition()))
+        source = replace(self._source, auxiliaries=self._source.auxiliaries._replace(guesses=""))  # they change no step
+        return iter(_cached_changed_assumptions(source, source._definition()))
 
     def _find_changed_assumptions(self) -> Iterator[ChangedAssumption]:
         """Yield the edits that change what a verdict means, and the edits that use what their actor cannot know."""
