@@ -12,6 +12,7 @@ file reads few of them, and none is in the content hash.
 from __future__ import annotations
 
 import hashlib
+import pathlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -127,6 +128,8 @@ class FurtherLemmas:
     weaker: Callable[[], Mapping[str, Predicate]] = dict
     #: Stages lemmas that few proofs need, and that would slow the others. Lemma inference starts from them.
     spare: Callable[[], Sequence[Predicate]] = tuple
+    #: The files with the theorems that a proof may inherit. Unlike the rest, these are trusted.
+    theorem_files: Sequence[pathlib.Path] = ()
 
 
 @dataclass(frozen=True)

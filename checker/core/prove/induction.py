@@ -28,6 +28,8 @@ from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.erasure import require_erasable
 from tidegauge.checker.core.prove.group import Group
 from tidegauge.checker.core.prove.inductive_step import DOMAINS, Problem, StepPool
+from tidegauge.checker.core.prove.inheritance import choose_theorems
+from tidegauge.checker.core.prove.inherited_steps import list_variables
 from tidegauge.checker.core.prove.normal_form import normal_form
 from tidegauge.checker.core.prove.sat import BUDGET, SatSolver
 from tidegauge.checker.core.prove.step_cache import StepCache
@@ -150,6 +152,12 @@ def prove_inductive(
         steps = orbit_representatives(protocol, group)
 
     problem = Problem.of(protocol.cells, steps, already_proved.expr, claims, budget)
+    if cache.directory:  # without a cache, everything is proved from the start
+        problem = replace(
+            problem,
+            known_claims=tuple(claim.expr for claim in given.proved) if given else (),
+            theorems=choose_theorems(protocol._further_lemmas.theorem_files, list_variables(protocol.cells)),
+        )
     with StepPool(problem, workers, now=any_state) as pool:
         checker = StepCache(cache, problem, pool) if cache.directory else pool
         surviving_claims, not_inductive, out_of_domain = _drop_until_inductive(

@@ -13,7 +13,7 @@ literal.
 from __future__ import annotations
 
 import pickle
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Final, Self, TypeAlias
@@ -23,6 +23,8 @@ from tidegauge.checker.base.processes import Team, processes_for
 from tidegauge.checker.base.stopping import Stopping
 from tidegauge.checker.core.prove.answers import Proved, Refuted
 from tidegauge.checker.core.prove.circuit import Literal, TooWide
+from tidegauge.checker.core.prove.inheritance import Theorems
+from tidegauge.checker.core.prove.inherited_steps import BoundedInheritance
 from tidegauge.checker.core.prove.sat import Hypothesis, SatSolver
 from tidegauge.checker.core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.language.expr import Expr, walk
@@ -47,6 +49,7 @@ class Problem:
 
     `cells` are the scalar state variables, and `steps` has the guard and the updates of each step, by its number.
     `known` is an invariant that is proved already, and is assumed. `budget` is in SAT conflicts for each question.
+    `known_claims` are the claims that `known` implies, which the `theorems` may need as premises.
     """
 
     cells: tuple[Cell, ...]
@@ -54,6 +57,8 @@ class Problem:
     known: Expr
     claims: tuple[Expr, ...]
     budget: int
+    known_claims: tuple[Expr, ...] = ()
+    theorems: Theorems | None = None
 
     @classmethod
     def of(
@@ -67,7 +72,7 @@ class Problem:
     def expressions(self) -> list[Expr]:
         """Return every expression of the problem."""
         roots = [expr for guard, updates in self.steps.values() for expr in (guard, *updates.values())]
-        return [self.known, *self.claims, *roots]
+        return [self.known, *self.known_claims, *self.claims, *roots]
 
     @cached_property
     def pickled(self) -> bytes:
@@ -88,6 +93,7 @@ class _StepChecker:
         self._proved_invariant = self.state.holds(problem.known)
         self._claims = [self.state.holds(claim) for claim in problem.claims]
         self._hypotheses: dict[tuple[int, ...], Hypothesis] = {}
+        self._inheritance = problem.theorems and BoundedInheritance(problem.theorems, problem.cells)
 
     def check(self, step: int, surviving: tuple[int, ...], uncached: Left) -> Failures:
         """Return what the step breaks.
@@ -106,15 +112,31 @@ class _StepChecker:
     def _is_quickly_proved(self, step: int, surviving: tuple[int, ...], goals: Sequence[int]) -> bool:
         """Whether MiniSat quickly shows that the goals hold after the step."""
         state = self.state
-        guard, updates = self.problem.steps[step]
+        guard, _ = self.problem.steps[step]
         if surviving not in self._hypotheses:  # only the latest is worth keeping, since claims are never added
             self._hypotheses = {surviving: Hypothesis(state.circuit, self._hypothesis_literals(surviving))}
         # `scratch` discards this step's gates afterwards, so that the next question starts from the same circuit.
         with state.scratch():
-            after = state.after(updates)
-            claims = self.problem.claims
-            goal_literals = (after.in_domains() if index == DOMAINS else after.holds(claims[index]) for index in goals)
+            goal_literals = self._encode_goals(step, surviving, goals)
             return self._hypotheses[surviving].confirms(state.holds(guard), goal_literals, self.problem.budget)
+
+    def _encode_goals(self, step: int, surviving: tuple[int, ...], goals: Sequence[int]) -> Iterator[Literal]:
+        """Yield literals that imply the goals after the step, as far as no theorem has settled them."""
+        problem = self.problem
+        guard, updates = problem.steps[step]
+        after = self.state.after(updates)
+        if DOMAINS in goals:
+            yield after.in_domains()
+        claims = [problem.claims[index] for index in goals if index != DOMAINS]
+        if self._inheritance is None:
+            yield from map(after.holds, claims)
+            return
+        hypothesis = problem.known, *problem.known_claims, *(problem.claims[index] for index in surviving)
+        transition = self._inheritance.describe_step(guard, updates, hypothesis)
+        with_arguments = self.state.after(self._inheritance.select_new_updates(updates))
+        for claim in claims:
+            if not self._inheritance.is_inherited(claim, transition):
+                yield self._inheritance.encode_goal(claim, transition, after, with_arguments)
 
     def _find_failures(self, step: int, surviving: tuple[int, ...]) -> Failures:
         """Ask CaDiCaL about the domains and each claim, and return those that are not proved."""

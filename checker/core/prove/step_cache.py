@@ -15,13 +15,13 @@ For example, if a step has an entry for the claims {P, Q}, a proof of {P, Q, R} 
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from hashlib import sha256
 from typing import Any, Final
 
 from tidegauge.checker.base.cache import Cache, code_hash, key_of, version_of
 from tidegauge.checker.core.prove.inductive_step import DOMAINS, Failures, Problem, StepPool
+from tidegauge.checker.core.prove.inherited_steps import name_cells
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell
 
@@ -37,7 +37,7 @@ class ExprDigests:
     """
 
     def __init__(self, cells: Sequence[Cell], name: Callable[[Cell], str] | None = None) -> None:
-        self._cell_names: list[Any] = [*map(name, cells)] if name else [*_name_cells(cells)]
+        self._cell_names: list[Any] = [*map(name, cells)] if name else [*name_cells(cells)]
         self._digests: dict[Expr, str] = {}
 
     def of_expr(self, root: Expr) -> str:
@@ -112,15 +112,3 @@ class StepCache:
         entry = [self._claim_digests[index] for index in goals]
         self._entries[step] = [entry, *self._entries[step]][:_MAX_ENTRIES]
         self._cache.store(_CACHE_KIND, self._keys[step], "\n".join(map(" ".join, self._entries[step])).encode())
-
-
-def _name_cells(cells: Sequence[Cell]) -> Iterator[tuple[str, int, int, int]]:
-    """Yield a name for each cell: its path, a count, and the limits of its domain.
-
-    Unlike a cell's number, its path survives a new variable. The count tells apart paths that print alike.
-    """
-    path_counts: Counter[str] = Counter()
-    for cell in cells:
-        path = str(cell.path)
-        path_counts[path] += 1
-        yield path, path_counts[path], cell.domain.low, cell.domain.high

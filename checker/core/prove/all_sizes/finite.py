@@ -35,7 +35,7 @@ from tidegauge.checker.core.prove.all_sizes.system import Step, System
 from tidegauge.checker.core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tree, key_placeholder
 from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.normal_form import normal_form
-from tidegauge.checker.core.prove.sat import SatSolver
+from tidegauge.checker.core.prove.sat import BUDGET, SatSolver
 from tidegauge.checker.core.prove.symbolic import arbitrary
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import domains
@@ -200,9 +200,9 @@ class CircuitEncoder:
             chosen_index = circuit.choose(circuit.both(in_range[index], fits), c.constant(index), chosen_index)
         return chosen_index
 
-    def make_solver(self, *assumptions: Formula) -> SatSolver:
+    def make_solver(self, *assumptions: Formula, budget: int = BUDGET) -> SatSolver:
         """Return a SAT solver that assumes these formulas, and that unused slots of sequences hold the lowest value."""
-        solver = SatSolver(self.state)
+        solver = SatSolver(self.state, budget)
         solver.assume(self._in_normal_form, *map(self, assumptions))
         return solver
 

@@ -41,6 +41,7 @@ from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.formulas import Formula
 from tidegauge.checker.core.prove.all_sizes.goals import GoalProver, ProofSetup, SharedProofState, StepContext
+from tidegauge.checker.core.prove.all_sizes.inherited_steps import AllSizesInheritance, find_variables
 from tidegauge.checker.core.prove.all_sizes.lowering import Lowering
 from tidegauge.checker.core.prove.all_sizes.parameterized_goals import ParameterizedGoalProver
 from tidegauge.checker.core.prove.all_sizes.recorded import CONSEQUENCES, Records
@@ -48,6 +49,7 @@ from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_
 from tidegauge.checker.core.prove.all_sizes.system import Step, System
 from tidegauge.checker.core.prove.all_sizes.trees import Tree
 from tidegauge.checker.core.prove.induction import IN_DOMAINS
+from tidegauge.checker.core.prove.inheritance import choose_theorems
 from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.symbolic import Predicate
@@ -86,7 +88,8 @@ _NO_GUIDANCE: Final = ProofGuidance()
 class _Task(NamedTuple):
     """What must be proved of one step, which may be a step that makes an initial state.
 
-    `is_safe` says that the step has no model error, such as a read of a missing key.
+    `is_safe` says that the step has no model error, such as a read of a missing key. The `inherited_claims` need no
+    proof. If a claim has one of the `stronger_goals`, that is tried first.
     """
 
     step: str
@@ -94,6 +97,8 @@ class _Task(NamedTuple):
     is_safe: Formula
     step_context: StepContext
     claims_after: Sequence[tuple[str, Formula]]
+    inherited_claims: Sequence[tuple[str, Formula]] = ()
+    stronger_goals: Mapping[str, Formula] = {}
 
 
 def _can_pickle(cells: object) -> bool:
@@ -129,7 +134,11 @@ class _TaskProver(SharedProofState):
         with self.make_goal_prover(hypothesis, task.step_context) as goal_prover:
             # Hints are small facts about the step, which may serve as premises once they are proved.
             goal_prover.prove_recorded_hints()
+            for name, claim in task.inherited_claims:
+                goal_prover.accept_claim(claim, name)
             for name, claim in task.claims_after:
+                if name in task.stronger_goals and goal_prover.prove_claim(task.stronger_goals[name], name):
+                    continue
                 if not goal_prover.prove_claim(claim, name):
                     yield Failure(name, task.step, goal_prover.is_refuted, self.context.is_over_budget)
 
@@ -212,6 +221,12 @@ class Induction:
             budget=context.budget,
         )
         self._prover = _TaskProver(self._setup, context)
+        self._inheritance = None
+        # An export must have the whole proof, and without a cache everything is proved from the start.
+        if system.proof_cache.is_in_use and not self._on_refuted:
+            files = encodings.protocol._further_lemmas.theorem_files
+            theorems = choose_theorems(files, find_variables(system).values())
+            self._inheritance = theorems and AllSizesInheritance(theorems, system)
         self._initial_steps = self._representatives(system.initial_steps)
         self.steps = self._representatives(system.steps)
         self.steps += self._prover.symmetry.representatives(_select_new_faults(system))
@@ -432,22 +447,41 @@ class Induction:
         system = self._system
         after = Lowering(step.after)
         changed_paths = system.changes(step).keys()
-        affected_claims = (
-            claim
+        affected_claims = {
+            claim.name: claim
             for claim in self._predicates
             if is_initial or changed_paths & self._paths_read_by(self._claims[claim.name])
-        )
-        claims = [(claim.name, system.formula_of(claim, after)) for claim in affected_claims]
-        goals = [(IN_DOMAINS, system.in_domains(step.after)), *claims]
+        }
+        inherited_names, stronger_goals = ([], {}) if is_initial else self._apply_theorems(step, affected_claims)
+        open_names = [name for name in affected_claims if name not in inherited_names]
+
+        def state_after(names: Sequence[str]) -> list[tuple[str, Formula]]:
+            return [(name, system.formula_of(affected_claims[name], after)) for name in names]
+
+        goals = [(IN_DOMAINS, system.in_domains(step.after)), *state_after(open_names)]
+        # Hints and inherited claims only serve as premises, and take time to state.
+        needs_premises = bool(open_names) or not inherited_names
         step_context = StepContext(
             condition=step.guard,
-            hints=list(system.hints(step)),
+            hints=list(system.hints(step)) if needs_premises else (),
             records=self._guidance.records.get(str(step)),
             skolem_count=step.skolem_count,
             max_replica_constant=step.action.most_members,
             has_history=self._guidance.has_history,
         )
-        return _Task(str(step), is_initial, step.is_safe, step_context, goals)
+        inherited_claims = state_after(inherited_names) if needs_premises else ()
+        return _Task(str(step), is_initial, step.is_safe, step_context, goals, inherited_claims, stronger_goals)
+
+    def _apply_theorems(self, step: Step, names: Collection[str]) -> tuple[list[str], dict[str, Formula]]:
+        """Return those of these claims that the step is known to preserve, and easier goals for some others."""
+        inheritance = self._inheritance
+        if inheritance is None:
+            return [], {}
+        transition = inheritance.describe_step(step, [self._setup.in_domains, *self._claims.values()])
+        inherited_names = [name for name in names if inheritance.is_inherited(self._claims[name], transition)]
+        open_claims = {name: self._claims[name] for name in names if name not in inherited_names}
+        goals = inheritance.state_stronger_goals(open_claims, step, transition)
+        return [*inherited_names, *(name for name, goal in goals.items() if goal is self._claims[name])], goals
 
     def _prove_in_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
         """Run `_count_proved` for each batch in a worker, and return the results by the batches' numbers.

@@ -72,6 +72,10 @@ class ObligationCache(FormulaDigests):
             code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat")
         )
 
+    @property
+    def is_in_use(self) -> bool:
+        return bool(self._cache.directory)
+
     def __contains__(self, key: str) -> bool:
         # `add` stores the key as its own content, so that no other content counts as a proof.
         return self._cache.load(_CACHE_KIND, key) == key.encode()
@@ -91,6 +95,6 @@ class ObligationCache(FormulaDigests):
 
     def make_key(self, *parts: object) -> str:
         """Return the key of an obligation, which also covers the prover's code and the solvers' versions."""
-        if not self._cache.directory:  # nothing is loaded or stored, so the digest would be wasted
+        if not self.is_in_use:  # nothing is loaded or stored, so the digest would be wasted
             return ""
         return self.digest_parts(self._prover_digest, *parts)

@@ -111,6 +111,7 @@ def as_variant(
             weaker=cache(partial(_stage_weaker_lemmas, with_lemmas, lemmas, mechanisms)),
             variants=cache(partial(_stage_lemma_variants, without_claims, pair, mechanisms, full_protocol)),
             spare=lambda: adding(without_claims, list_spare_lemmas(pair.base), mechanisms).lemmas,
+            theorem_files=pair.base.theorem_files,
         ),
     )
 

@@ -280,6 +280,12 @@ class Original:
         """The same for the proof that it recovers at all sizes."""
         return self._locate_hints("records", "-recovery")
 
+    @cached_property
+    def theorem_files(self) -> list[Path]:
+        """The obligations that the tests prove of it, in a file for each encoding. They are no hints, but trusted."""
+        pattern = self._locate_hints("theorems", "-*")
+        return sorted(pattern.parent.glob(pattern.name))
+
     def _locate_hints(self, folder: str, suffix: str = "") -> Path:
         stem = (self.hints_from or self.name).replace(" ", "-")
         return Path(__file__).parents[1] / folder / f"{stem}{suffix}.json"
