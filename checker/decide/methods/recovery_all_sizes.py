@@ -41,17 +41,19 @@ def prove_for_all_sizes(check: RecoveryCheck, candidate: CandidateProof) -> Reco
     from tidegauge.checker.core.prove.all_sizes.ranking import RankingProver
     from tidegauge.checker.core.prove.all_sizes.recorded import CONSEQUENCES, read_records
     from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
+    from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
     from tidegauge.checker.heuristics.recovery.generalising import propose_proof
 
     edits = get_edits(check.spec)
     assert invariants.certificate is not None
     records = read_records(edits.recovery_instantiations_file).get(CONSEQUENCES, {})
+    original = CandidateProof.read(edits.recovery_proof_file)
     try:
         with check.clock.phase("proving recovery"), solver_tuning(), room_for_depth(), prints_aside():
             question = edits.state_recovery(check.encodings, candidate.renewals)
             solver = SolverContext(budget=_SOLVER_BUDGET)
             with RankingProver(check.encodings, question, invariants.certificate, solver, records) as prover:
-                propose_proof(prover, candidate, [*chain(*map(edits.load_guesses, candidate.guesses))])
+                propose_proof(prover, candidate, [*chain(*map(edits.load_guesses, candidate.guesses))], original)
                 certificate = prover.certify()
     except RECOVERY_ERRORS as error:
         check.failed_candidates.append(candidate)

@@ -32,8 +32,16 @@ from tidegauge.model.language.protocol import Step as BoundedStep
 _MAX_PREFIXES: Final = 150
 
 
-def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Sequence[PredicateFunction]) -> None:
-    """Prove every position. Raises `RecoveryNotProved` at the first that fails."""
+def propose_proof(
+    prover: RankingProver,
+    candidate: CandidateProof,
+    guesses: Sequence[PredicateFunction],
+    original: CandidateProof | None = None,
+) -> None:
+    """Prove every position. Raises `RecoveryNotProved` at the first that fails.
+
+    The plans of the `original` come first, since they are fewer, and the instances that z3 needs for them are stored.
+    """
     protocol = prover.encodings.protocol
     system = prover.encodings.system
     lemmas = restore_lemmas(protocol, candidate.lemmas).lemmas
@@ -43,20 +51,28 @@ def propose_proof(prover: RankingProver, candidate: CandidateProof, guesses: Seq
         with suppress(ModelError):  # it may be about a variable that an edit has removed
             formulas.append(system.formula_of(system.form.predicate(guess)))
     prover.add_lemmas(f.conjuncts(f.and_(*formulas)))
-    patterns = {step: _compile_name(protocol, step) for step in system.steps}
+    plans_at = _translate_plans(prover, candidate)
+    original_plans_at = _translate_plans(prover, original or candidate)
+    # Ranks without plans make the others easier. After those, an edit most often breaks a plan of the last ranks.
+    for position in sorted(plans_at, key=lambda position: (bool(plans_at[position]), -position.rank)):
+        plans = plans_at[position]
+        choices = (original_plans_at[position], plans) if plans else (plans,)
+        proposals = dict.fromkeys(chain(*(_list_proposals(prover, position, choice) for choice in choices)))
+        if not any(prover.prove_position(position, proposal) for proposal in proposals):
+            raise RecoveryNotProved(f"the plans do not rule out that {prover.get_subgoal(position).summary}")
+
+
+def _translate_plans(prover: RankingProver, candidate: CandidateProof) -> dict[Position, list[Plan]]:
+    protocol = prover.encodings.protocol
+    patterns = {step: _compile_name(protocol, step) for step in prover.encodings.system.steps}
     find_step = cache(lambda name: next((step for step in patterns if patterns[step].fullmatch(name)), None))
     plans = defaultdict[tuple[int, str], list[Plan]](list)
     for (clause, rank), named_plans in candidate.plans.items():
         summary = candidate.summaries.get((clause, rank), "")
         plans[clause, summary] += (tuple(filter(None, map(find_step, names))) for names in named_plans)
-    plans_at = {
+    return {
         position: plans[position.clause, prover.get_subgoal(position).summary] for position in prover.list_positions()
     }
-    # Ranks without plans make the others easier. After those, an edit most often breaks a plan of the last ranks.
-    for position in sorted(plans_at, key=lambda position: (bool(plans_at[position]), -position.rank)):
-        proposals = dict.fromkeys(_list_proposals(prover, position, plans_at[position]))
-        if not any(prover.prove_position(position, proposal) for proposal in proposals):
-            raise RecoveryNotProved(f"the plans do not rule out that {prover.get_subgoal(position).summary}")
 
 
 def _compile_name(protocol: Protocol, step: Step) -> re.Pattern[str]:

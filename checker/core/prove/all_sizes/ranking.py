@@ -107,6 +107,7 @@ class RankingProver(ExitStack):
         self._system = system = encodings.system
         self._invariants = invariants
         self._records = records
+        self._has_failed = False
         low, high = system.limits[question.selector.value]
         self.cases = [f.constant(code, question.selector.sort) for code in range(low.value, high.value)]
         #: The plans of each position that is proved.
@@ -143,7 +144,11 @@ class RankingProver(ExitStack):
         key = proof_cache.make_key(self._shared.in_domains, self._hypothesis, goal)
         if key not in proof_cache:
             self._shared.context.work_spent = 0
+            # While all proposals succeed, as for a small edit, z3 only replays records, which is quicker than SAT.
+            if self._has_failed and self._goals.fails_at_small_bounds(goal):
+                return False
             if not self._goals.prove_claim(goal, name):
+                self._has_failed = True
                 return False
             proof_cache.add(key)
         return True
