@@ -1,6 +1,6 @@
 """Times the gate of right designs with messages, from an empty cache.
 
-python benchmarks/gates.py [--beside CHECKOUT] [--cores | --parts] [NAME…]
+python benchmarks/gates.py [--beside CHECKOUT] [--cores | --parts | --ratios | --interfaces] [NAME…]
 
 The first gate of a design can fail only for lack of its declarations, and the second has them. Times are CPU seconds
 with one worker, or wall seconds with --cores. With --beside, name only designs that the other checkout can decide.
@@ -10,6 +10,9 @@ Three designs are then gated again after a new comment, and after a further cond
 for each design. It needs an idle computer. The longest chain is what is left of the time with one worker if each
 harsher version has a core of its own. It counts recovery as following the proof of the invariants, as its proof for all
 sizes must.
+
+--ratios times `check` as a multiple of a first check, also for the tutorial's edit and the examples of KIPs.
+--interfaces adds `gate`, pytest and the library.
 """
 
 from __future__ import annotations
@@ -21,8 +24,9 @@ import re
 import sys
 import time
 import tomllib
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import chdir, suppress
+from functools import partial
 from pathlib import Path
 from statistics import geometric_mean
 from tempfile import TemporaryDirectory
@@ -30,6 +34,7 @@ from typing import NamedTuple
 
 import psutil
 from command_cost import command_cost, pythons_from
+from first_checks import EXAMPLES, INTERFACES, TUTORIAL, print_ratios, write_example, write_tutorial
 from redesigns import ROOT, apply_diff
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
@@ -141,12 +146,29 @@ def compare_parts(names: Sequence[str], python: str, other_pythons: Sequence[str
     print(f"{'geometric mean':24}" + "".join(f"{geometric_mean(column):9.2f}" for column in zip(*table, strict=True)))
 
 
+def compare_with_first_checks(names: Sequence[str], interfaces: Sequence[str]) -> None:
+    def write_declared(name: str) -> None:
+        write_project(name, sys.executable)
+        declare_restrictions(name)
+
+    writers: dict[str, Callable[[], None]] = {TUTORIAL: write_tutorial}
+    writers |= {name: partial(write_declared, name) for name in DECLARATIONS}
+    writers |= {name: partial(write_example, name) for name in EXAMPLES}
+    print_ratios(names or [*writers], writers, interfaces, [*DECLARATIONS])
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("names", nargs="*", default=[*DECLARATIONS], metavar="NAME")
+    parser.add_argument("names", nargs="*", metavar="NAME")
     parser.add_argument("--cores", action="store_true", help="use every core, and give wall times")
     parser.add_argument("--parts", action="store_true", help="show what a second worker saves of a first gate")
+    parser.add_argument("--ratios", action="store_true", help="time check as a multiple of a first check")
+    parser.add_argument("--interfaces", action="store_true", help="the same, and also gate, pytest and the library")
     arguments, (python, *other_pythons) = pythons_from(parser)
+    if arguments.ratios or arguments.interfaces:
+        compare_with_first_checks(arguments.names, [*INTERFACES] if arguments.interfaces else ["check"])
+        return
+    arguments.names = arguments.names or [*DECLARATIONS]
     if arguments.parts:
         compare_parts(arguments.names, python, other_pythons)
         return
