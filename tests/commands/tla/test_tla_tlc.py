@@ -135,3 +135,23 @@ def test_an_edited_machine_has_the_same_states(name, edit, bounds):
     spec = load_spec(project(name, edits)).changed(bounds | {"crashes": 1, "losses": 1})
     module, _, counts, _ = export(spec)
     assert tlc.counts(tlc.run(module)) == counts
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "bounds",
+    [
+        pytest.param(ONE_EPOCH | {"replicas": 3, "crashes": 1, "losses": 1}, id="crash"),
+        pytest.param(NO_CRASH | {"replicas": 2, "log_size": 2, "records": 2, "epochs": 3}, id="elections"),
+    ],
+)
+def test_the_module_for_the_benchmark_has_the_states_of_the_small_machine(bounds):
+    """A check adds the history variable `visible`. The module lacks it, so the variable must split no state."""
+    spec = load_spec(project("")).changed(bounds)
+    options = Options(symmetry="off", reductions=False, max_states=200_000)
+    counts = tlc.counts(tlc.run(tlc.copy_small_machine(Path.cwd(), spec.all_bounds())))
+    with_visible = spec.protocol().selecting(["Durability", "Agreement"], ())
+    for protocol in (with_visible, spec.protocol_source.as_written()):
+        explored = check_protocol(protocol, options).explored
+        assert explored.complete
+        assert (explored.distinct, explored.depth) == counts
