@@ -12,6 +12,7 @@ from typing import Any
 
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.choice import ShippedModel, register
+from tidegauge.checker.spec.designs import is_unstamped_machine
 from tidegauge.checker.spec.keys import POLICY_VARIANT, VARIANT
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.table import Table
@@ -24,7 +25,12 @@ def _make_traits(source: ProtocolSource) -> Traits:
     if isinstance(source, UserSource) and source._is_machine:
         from tidegauge.checker.kafka.machine.policy_source import PolicySource, PolicyTraits
         from tidegauge.checker.kafka.machine.traits import MachineTraits
+        from tidegauge.checker.migrations.unstamped.source import UnstampedSource
 
+        if isinstance(source, UnstampedSource):
+            from tidegauge.checker.migrations.unstamped.traits import UnstampedTraits
+
+            return UnstampedTraits(source)
         return PolicyTraits(source) if isinstance(source, PolicySource) else MachineTraits(source)
     if isinstance(source, UserSource) and not source._may_use_full_model():
         return Traits(source)
@@ -65,6 +71,10 @@ def _list_missing_features(requests: Any) -> Iterable[dict[str, str]]:
 
 
 def _load_machine(name: str, path: Path) -> UserSource:
+    if is_unstamped_machine(path):
+        from tidegauge.checker.migrations.unstamped.source import load_unstamped_source
+
+        return load_unstamped_source(name, path)
     from tidegauge.checker.kafka.machine.loading.source import load_machine_source
 
     return load_machine_source(name, path)

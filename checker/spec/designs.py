@@ -20,7 +20,7 @@ from tidegauge.model.text_files import read_text
 
 #: In a user's copy of the one-file model of Kafka (a machine), this variable names the model that was copied.
 STAMP: Final = "__original__"
-# A machine's protocol has this name. In a copy from release 0.6.0, which has no stamp, it is a function.
+# A machine's protocol has this name.
 _MACHINE_NAME: Final = "replication"
 # These recognise a design that has a syntax error.
 _MACHINE_LINE: Final = re.compile(rf"^(?:{STAMP}\b|def {_MACHINE_NAME}\b)", re.MULTILINE)
@@ -29,12 +29,20 @@ _PROTOCOL_LINE: Final = re.compile(r"^([A-Za-z_][A-Za-z0-9_]*) *(?::[^=\n]+)?= *
 
 def is_machine(path: Path) -> bool:
     """Return whether a file is a copy of the one-file model of Kafka."""
+    return _has_stamp(_read_tree(path)) or is_unstamped_machine(path)
+
+
+def is_unstamped_machine(path: Path) -> bool:
+    """Return whether a file is a copy from release 0.6.0, which `migrations/` opens. That is one function."""
     tree = _read_tree(path)
+    function_names = (node.name for node in tree.body if isinstance(node, ast.FunctionDef))
+    return _MACHINE_NAME in function_names and not _has_stamp(tree) and not any(_list_protocols(tree))
+
+
+def _has_stamp(tree: ast.Module) -> bool:
     for statement in tree.body:
         match statement:
             case ast.Assign([ast.Name(name)]) | ast.AnnAssign(ast.Name(name)) if name == STAMP:
-                return True
-            case ast.FunctionDef(name) if name == _MACHINE_NAME and not any(_list_protocols(tree)):
                 return True
     return False
 

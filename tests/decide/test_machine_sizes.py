@@ -130,7 +130,7 @@ def test_both_stagings_derive_the_same_history(kind, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.usefixtures("fresh_machines")
 def test_the_audit_notices_if_they_do_not(monkeypatch):
-    monkeypatch.setattr(symbolic, "add_visible_updates", lambda action, _: action)
+    monkeypatch.setattr(symbolic, "add_visible_updates", lambda action: action)
     monkeypatch.setattr(proof_setup, "find_unedited_actions", lambda *_: set())
     with pytest.raises(ModelError):
         audited(load_spec(project("", spec=SAFETY)))

@@ -2,6 +2,7 @@
 
 import ast
 import shutil
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 
@@ -9,14 +10,17 @@ import pytest
 from command_line import allow_memory, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker.decide.methods.sizes import proof_setup
-from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
-from tidegauge.checker.kafka.machine.originals.stamps import UNSTAMPED
-from tidegauge.checker.options import Options
+from tidegauge.checker.base.limits import room_for_depth
+from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
+from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
+from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.kafka.bounds_table import KafkaBounds
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.migrations.unstamped.source import UNSTAMPED
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.errors import SourceLocation
+from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.symbolic import induction_protocol_at, symbolic_form
+from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError
 from tidegauge.model.kafka.truncation.loading import load_policy
 from tidegauge.model.replication import replication
 
@@ -69,7 +73,7 @@ def test_the_project_with_storage_keeps_its_content_hashes(name, bounds, expecte
 )
 def test_no_line_of_a_released_copy_counts_as_edited(copy):
     text = copy.read_text(encoding="utf-8")
-    lines = SourceDiff(copy, ast.parse(text))
+    lines = load_spec(copy).protocol_source.source_diff()
     assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(copy), at))] == []
 
 
@@ -100,13 +104,35 @@ def test_an_edited_copy_without_actors_does_not_pass_and_is_told_what_to_do():
 
 
 @pytest.mark.slow
-def test_both_stagings_of_a_copy_without_actors_derive_the_same_history(monkeypatch):
-    monkeypatch.setattr(proof_setup, "find_unedited_actions", lambda *_: set())  # or none of them would be audited
-    spec = load_spec(COPY).changed(invariants=["Durability", "Agreement"])
-    spec = spec._resized({"replicas": 2, "log_size": 2, "records": 2, "epochs": 2, "crashes": 1, "losses": 1})
-    options = Options(workers=1)
-    proof = proof_setup.start_proof(spec, BOUNDS[1:6], options, options.clock(SILENT), SolverContext())
-    assert {"Durability", "Agreement"} <= {*proof.small_bounds_proof[0].names}
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.parametrize("on_fetch", [False, True])
+def test_both_stagings_of_the_machine_without_actors_agree(on_fetch):
+    """A check does not audit unedited actions, so this is part of every proof of a copy for all sizes."""
+    text = COPY.read_text(encoding="utf-8")
+    Path("machine.py").write_text(text.replace("on_fetch: bool = False", f"on_fetch: bool = {on_fetch}"))
+    spec = load_spec("machine.py").changed(invariants=["Durability", "Agreement"])
+    system = System(symbolic_form(spec, CLUSTER)[0])
+    skipped = []
+    if on_fetch:  # the other actions are the same
+        skipped = [action.name for action in system.actions if not action.name.startswith(("fetch", "follow"))]
+    audit = LargerBoundsAudit(system, partial(induction_protocol_at, spec), KafkaBounds.SMALL, unedited_actions=skipped)
+    with room_for_depth():
+        EncodingPair(system, spec.full_protocol(), spec.all_bounds()).require_same_steps(without=skipped)
+        audit.compare_actions()
+
+
+@pytest.mark.usefixtures("elsewhere")
+def test_a_changed_bound_of_a_copy_without_actors_is_refused_at_its_function():
+    Path("machine.py").write_text(COPY.read_text(encoding="utf-8").replace("epochs: int = 4", "epochs: int = 5"))
+    with pytest.raises(ModelError, match="epochs") as raised:
+        load_spec("machine.py")
+    assert raised.value.where.source().startswith("def replication(")
+
+
+@pytest.mark.parametrize("original", [UNSTAMPED, *STAMPED.values()], ids=repr)
+def test_a_shipped_machine_is_no_copy(original):
+    with pytest.raises(TidegaugeError, match="compared with"):
+        load_spec(original.path)
 
 
 @pytest.mark.usefixtures("elsewhere")

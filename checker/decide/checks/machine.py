@@ -290,7 +290,7 @@ class MachineCheck(Group):
 
     def note_unedited(self, actions: Collection[str]) -> None:
         """Note what the first proof for all sizes finds to be unedited. That proof covers the most clusters."""
-        if self.base_check.notes.unedited_actions is None and self.edits.names_actors:
+        if self.base_check.notes.unedited_actions is None:
             self.base_check.update_notes(unedited_actions=frozenset(actions))
 
     def note_proved(self, question: str, scope: Scope) -> None:

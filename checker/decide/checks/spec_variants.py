@@ -86,7 +86,7 @@ def list_edited_actions(spec: Spec, notes: Account) -> list[str]:
 def may_rely_on_shortcuts(spec: Spec, edited_actions: Collection[str]) -> bool:
     """Whether a machine has an edit or a further property. The project's tests cover one that has neither."""
     edits = find_edits(spec)
-    if not edits or not edits.names_actors:
+    if not edits:
         return False
     return bool(spec.user_invariants or spec.queries or edited_actions) or not edits.is_unedited
 

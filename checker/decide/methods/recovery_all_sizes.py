@@ -29,8 +29,7 @@ def pass_on_invariants(check: MachineCheck) -> None:
     proofs = (proof for proof in check.evidence if isinstance(proof, InductiveProof) and proof.certificate)
     # The proof of the most invariants comes last, since it is likely to have the most lemmas.
     for proof in sorted(proofs, key=lambda proof: len(proof.goals)):
-        if check.edits.names_actors:
-            check.recovery.adopt_invariants(proof)
+        check.recovery.adopt_invariants(proof)
 
 
 def prove_for_all_sizes(check: RecoveryCheck, candidate: CandidateProof) -> Recovers | None:

@@ -225,8 +225,6 @@ def needs_harsher_versions(conclusion: Conclusion) -> bool:
     edits = find_edits(spec)
     if not edits or not has_good_verdict(conclusion):
         return False
-    if not edits.names_actors:
-        return limits_messages(conclusion)
     return may_rely_on_shortcuts(spec, list_edited_actions(spec, conclusion.build_outcome()._account))
 
 

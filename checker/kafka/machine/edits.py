@@ -13,7 +13,6 @@ Most methods only consult one of three objects:
                   cells, the integers of a state. `shared_cells` are in both, and `added_cells` only in the
                   copy. A step's `twin` is the original's step with the same action and arguments.
 
-An original `is_typed` if it says which broker or controller takes each action, as all but that of release 0.6.0 do.
 History variables are added by proofs to remember earlier epochs.
 """
 
@@ -25,7 +24,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final, cast
 
 from tidegauge.checker.core.prove.guesses import Auxiliaries, LemmaTemplate
-from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.finding_kinds import Finding, Requirement
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import ENOUGH_ASSIGNED
 from tidegauge.checker.kafka.machine.assumptions.changed_assumptions import (
     PROTECTED,
@@ -78,10 +77,6 @@ if TYPE_CHECKING:
 
 #: Longer than any log that a search has, so that two of the largest numbers that it reaches fit together.
 _LONG_LOG_SIZE: Final = 16
-_NAMES_NO_ACTORS: Final = (
-    "This machine names no actors, so neither what they know nor its shortcuts can be checked. "
-    "Run tidegauge new NAME, and move your edits to that file."
-)
 
 
 class MachineEdits:
@@ -107,7 +102,6 @@ class MachineEdits:
         self.lagging_replica_runs: Sequence[tuple[str, ...]] = [source.base.lagging_run]
         self.original_name = self._source_diff.original.name
         self.original_file = self._source_diff.original.path
-        self.names_actors = self._source_diff.original.is_typed
         self.standard_invariants: Sequence[str] = (*source.base.invariants, ENOUGH_ASSIGNED)
         self.declarable_shortcuts: Sequence[str] = [
             shortcut.declaration for shortcut in source.base.shortcuts if shortcut.promise
@@ -146,8 +140,6 @@ class MachineEdits:
     def unchanged_actions(self) -> Collection[str]:
         """Return the actions that have exactly the original's steps, at these bounds."""
         pair = self._pair
-        if not pair.base.is_typed:
-            return ()
         # The actions with a step that only one of the two has. A missing step does not count as edited.
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
         return pair.original.action_named.keys() - pair.edited_actions - differing
@@ -196,7 +188,7 @@ class MachineEdits:
 
     def choose_lowered_bounds(self) -> dict[str, int]:
         """Return the bounds under which the edit's large numbers are read as small ones, if it has any."""
-        if self._is_lowered or not self.names_actors:
+        if self._is_lowered:
             return {}
         parameters = self._source.added_sizes
         bounds = choose_lowered_bounds(self._source_diff.edited_numbers, parameters)
@@ -275,8 +267,6 @@ class MachineEdits:
         """Return what lemmas may be guessed about, such as each new kind of message."""
         from tidegauge.checker.kafka.machine.proofs.lemma_templates import LemmaTemplates
 
-        if not self._source_diff.original.is_typed:
-            return []
         source = self._source
         mechanisms = build_lemma_mechanisms(self._pair, source.auxiliaries)
         types = self._find_distinct_types()
@@ -286,7 +276,7 @@ class MachineEdits:
         """Whether a new variable or message holds a record."""
         from tidegauge.checker.kafka.machine.proofs.lemma_templates import copies_records
 
-        return self._source_diff.original.is_typed and copies_records(self._pair, self._find_distinct_types())
+        return copies_records(self._pair, self._find_distinct_types())
 
     def _find_distinct_types(self) -> Mapping[str, Domain]:
         """Return the variables' types at bounds at which epochs, offsets and record ids have different ranges."""
@@ -418,11 +408,6 @@ class MachineEdits:
             return
         yield from find_erased_reads(self._pair, further_properties)
         if self.is_unedited:
-            return
-        if not self.names_actors:
-            yield Finding(
-                FindingKind.OPEN, _NAMES_NO_ACTORS, requirements=(Requirement.KNOWLEDGE, Requirement.SHORTCUTS)
-            )
             return
         yield from find_unnamed_ends(self._pair, self._source_diff)
         yield from find_touched_shortcuts(self._pair, self._source_diff)

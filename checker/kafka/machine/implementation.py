@@ -33,12 +33,6 @@ class Implementation(NamedTuple):
 
 def describe_implementation(pair: MachinePair) -> Implementation:
     """Return what each step's participants cannot see, and the notes for the author of a driver."""
-    if not pair.base.is_typed:
-        warning = (
-            "a machine from 0.6.0 names no actors, so its suite expects refusals that no broker can decide. "
-            "Move your edits to a copy from `tidegauge new NAME`."
-        )
-        return Implementation(warnings=[warning])
     observers = {cell.number: {pair.find_owner(cell)} for cell in pair.copy.cells}
     hidden_fields: set[str] = set()
     for slot in list_slots(pair):

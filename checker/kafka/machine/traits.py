@@ -109,7 +109,7 @@ class MachineTraits(Traits):
         vocabulary = self.source.vocabulary()
         # The default is a proof for all sizes, unless one of these keys shows that the spec is about certain sizes.
         size_keys = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
-        is_for_all_sizes = self.source.base.is_typed and not any(key in document.lines for key in size_keys)
+        is_for_all_sizes = not any(key in document.lines for key in size_keys)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
             "method": ALL_SIZES if is_for_all_sizes else QUICK,

@@ -10,7 +10,8 @@ from sketches import planned, recovery_check, text_of
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.decide.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
 from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
-from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, SMALL, STORAGE, UNSTAMPED
+from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, SMALL, STORAGE
+from tidegauge.checker.migrations.unstamped.source import UNSTAMPED
 
 
 def by_earlier_sketch(check):

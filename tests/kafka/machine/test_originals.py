@@ -12,7 +12,8 @@ from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declare
 from tidegauge.checker.kafka.machine.comparison.rewriting import with_values
 from tidegauge.checker.kafka.machine.comparison.simple_invariants import is_possible
 from tidegauge.checker.kafka.machine.originals.description import Role
-from tidegauge.checker.kafka.machine.originals.stamps import STAMPED, UNSTAMPED
+from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.migrations.unstamped.source import UNSTAMPED
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import invariant, protocol
 from tidegauge.model.language.protocol import Step

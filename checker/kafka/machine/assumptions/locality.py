@@ -95,8 +95,7 @@ def find_non_local_uses(
     # Nor are those that only repeat what the steps between an action's awaits do, or run none of its lines.
     actions_in_user_file = {action.name for action in pair.copy.actions if action._is_new and not action._is_repetition}
     steps = [step for step in pair.copy.steps if pair.is_custom(step) and step.action in actions_in_user_file]
-    original_names_actors = pair.base.is_typed  # that of release 0.6.0 does not
-    if not steps or not original_names_actors:
+    if not steps:
         return
     # A crash may drop the messages that are on their way to its broker. The verdict says so.
     dropped_cells = {

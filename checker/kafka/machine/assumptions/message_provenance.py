@@ -124,7 +124,7 @@ class MessageProvenance:
 
     def find_inventions(self, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
         """Yield each sort of fact, the words for inventing one, and the states from which the step does so."""
-        if self._pair.base.is_typed and self._changes_facts(step):
+        if self._changes_facts(step):
             yield (
                 RECORD,
                 "give a follower a record that no log has had at that offset",

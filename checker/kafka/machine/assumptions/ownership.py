@@ -68,7 +68,7 @@ class Ownership:
         """Yield the requirements that the step may break. `original_values` has the changes of the original's step."""
         action = self._pair.copy.action_named.get(step.action.name)
         # Initial states and crashes have rules of their own.
-        if not action or action.name in self._crashes or not self._pair.base.is_typed:
+        if not action or action.name in self._crashes:
             yield from COMPARED_REQUIREMENTS
             return
         if not action._is_new:  # the language has added it, to lose a message

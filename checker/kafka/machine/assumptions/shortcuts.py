@@ -145,7 +145,7 @@ def list_shortcuts(pair: MachinePair, suspects: Sequence[str], is_edited: bool) 
     """
     for action in dict.fromkeys((*pair.base.forgets_requests, *suspects)):
         yield _check_requests(pair, action, keeps_isr_requests, guesses_epochs=action in suspects)
-    if not (is_edited and pair.base.is_typed):
+    if not is_edited:
         return
     if erases_announcements(pair):
         (action,) = pair.base.list_actions(ActionKind.TAKEOVER)

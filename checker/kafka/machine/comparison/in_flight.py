@@ -186,11 +186,9 @@ def list_slots(machines: MachinePair) -> list[MessageSlot]:
 def new_slots_by_kind(machines: MachinePair) -> dict[str, list[MessageSlot]]:
     """Return the slots of each kind of message that the copy adds, by the name that declares the kind."""
     kinds = defaultdict(list)
-    # The original of release 0.6.0 does not say who takes each action, so its copies get no slots.
-    if machines.base.is_typed:
-        for slot in list_slots(machines):
-            if not slot.shipped_cells:
-                kinds[declared_name(slot.cells[0])].append(slot)
+    for slot in list_slots(machines):
+        if not slot.shipped_cells:
+            kinds[declared_name(slot.cells[0])].append(slot)
     return kinds
 
 

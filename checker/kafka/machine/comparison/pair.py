@@ -4,14 +4,8 @@ The result is a `MachinePair`, which the other modules of this package use to fi
 machines are staged: their Python has been run on symbolic values, to get steps over cells (the scalars of a state).
 Both have the original's variables, but may number the cells differently.
 
-There are four shipped machines. `base` is the description of one, and `MachinePair.original` is its staged protocol.
-
-    name                        names each action's actor (`is_typed`)    has the parameter `on_fetch`
-    "small 1"                   yes                                       yes
-    "messages 1", "storage 1"   yes                                       no
-    that of release 0.6.0       no                                        yes
-
-`on_fetch` makes followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
+`base` is the description of a shipped machine, and `MachinePair.original` is its staged protocol. If the machine has
+the parameter `on_fetch`, that makes followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
 """
 
 from __future__ import annotations
@@ -20,7 +14,7 @@ import ast
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import lru_cache, partial
-from typing import Any, cast
+from typing import Any
 
 from tidegauge.checker.kafka.machine.comparison.actors import (
     TIME,
@@ -74,11 +68,9 @@ def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> A
 
 @lru_cache(maxsize=4)
 def _stage_original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
-    """Stage the machine. The current machines save time by a cache on disk, which does not change the result."""
+    """Stage the machine. A cache on disk saves time, and does not change the result."""
     stage = partial(run_original, base, on_fetch, bounds)
-    if base.is_typed:
-        return stage_with_cached_steps(stage, base, on_fetch, bounds)
-    return cast("Protocol", stage())
+    return stage_with_cached_steps(stage, base, on_fetch, bounds)
 
 
 def prestage_original(text: str, bounds: Mapping[str, int]) -> None:
@@ -139,17 +131,12 @@ class MachinePair(Twins):
         self.brokers = [*map(names.show, names.codes())]
         self.parties = [*self.brokers, CONTROLLER]
         self.parties += (party for actor in self.declared_actors.values() for party in actor.list_parties())
-        if base.is_typed:
-            require_actors(copy, self.original, self.declared_actors)
-            require_distinct_names(self.declared_actors, [*self.brokers, CONTROLLER, TIME], location)
-            self._require_time_in_new_cells()
-        # The machine of 0.6.0 names no actors, so there is nothing to compare a copy's `by=` with.
-        elif with_actor := [action for action in copy.actions if action._by]:
-            raise ModelError(
-                "the actors of this copy cannot be checked",
-                where=with_actor[0].place,
-                instead="Move your edits to a file from tidegauge new NAME, or remove by=",
-            )
+        self._require_actors(location)
+
+    def _require_actors(self, location: SourceLocation | None) -> None:
+        require_actors(self.copy, self.original, self.declared_actors)
+        require_distinct_names(self.declared_actors, [*self.brokers, CONTROLLER, TIME], location)
+        self._require_time_in_new_cells()
 
     def _require_time_in_new_cells(self) -> None:
         for step in filter(self.is_time, self.copy.steps):
@@ -200,7 +187,7 @@ class MachinePair(Twins):
     def participants(self, step: Step) -> dict[str, str]:
         """Return who takes a step, such as `{"B": "follower", "A": "leader"}`. The copy may have removed its action."""
         machine = self.copy if step.action in self.copy.action_named else self.original
-        if not self.base.is_typed or step.action not in machine.action_named:  # `undoing.py` adds faults
+        if step.action not in machine.action_named:  # `undoing.py` adds faults
             return {}
         if self.is_time(step):
             return {TIME: TIME}

@@ -23,6 +23,7 @@ from typing import Any, NamedTuple
 
 from tidegauge.checker.core.trace.execution import describe_value
 from tidegauge.checker.kafka.machine.comparison.renaming import find_renamed_locals, to_comparable_text
+from tidegauge.checker.kafka.machine.originals.description import Original
 from tidegauge.checker.kafka.machine.originals.stamps import original_of
 from tidegauge.checker.spec.lowered_bounds import LEAST_LOWERED
 from tidegauge.checker.spec.one_line import join_source_lines
@@ -31,7 +32,7 @@ from tidegauge.model.internal.numbers import find_numbers
 from tidegauge.model.language.calls.roles import WAITING_CALLS, get_written_name
 from tidegauge.model.language.protocol import Step
 
-#: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
+#: The function that makes a machine's protocol.
 MACHINE_FUNCTION = "replication"
 _TOP_LEVEL_CODE = ("If(", "Match(", "For(", "While(", "With(", "Try(", "Expr(")
 #: Paired with a statement in the set `quoted`, this says that a report has shown the statement only as skipped.
@@ -85,13 +86,7 @@ class _StatementReader(NamedTuple):
     def read_statements(self, body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
         """Yield the statements of a body at any depth, apart from docstrings and most imports."""
         for node in body:
-            if isinstance(node, ast.FunctionDef) and node.name == MACHINE_FUNCTION:
-                # The default of a switch such as `fencing` is part of the design. That of a bound is not.
-                for name, default in zip(node.args.kwonlyargs, node.args.kw_defaults, strict=True):
-                    if default and not ast.unparse(default).isdigit():
-                        yield self._make_statement(name.arg, default, [default])
-                yield from self.read_statements(node.body)
-            elif isinstance(node, ast.Import | ast.ImportFrom):  # loading a file rewrites them, so they always differ
+            if isinstance(node, ast.Import | ast.ImportFrom):  # loading a file rewrites them, so they always differ
                 for alias in node.names:
                     # After `import other as len`, a name that the original uses stands for other code.
                     if alias.asname and (alias.asname in self.original_functions or hasattr(builtins, alias.asname)):
@@ -248,11 +243,9 @@ class SourceDiff:
         imported: Sequence[tuple[Path, ast.Module]] = (),
         policy_line: SourceLocation | None = None,
     ) -> None:
-        # A line in the copy names the shipped model (the machine) from which it was made.
-        self.original = original_of(path, tree)
+        self.original, original_tree = self._read_original(path, tree)
         self._original_file = str(self.original.path)
         self._file = str(path)
-        original_tree = ast.parse(self.original.path.read_bytes())
         original_statements = list(_StatementReader(self._original_file, {}, {}).read_statements(original_tree.body))
         functions = {node.name: node for node in ast.walk(original_tree) if isinstance(node, ast.FunctionDef)}
 
@@ -287,6 +280,10 @@ class SourceDiff:
         for owner in dict.fromkeys(statement.owner for statement in self._statements):
             in_original = [statement for statement in original_statements if statement.owner == owner]
             self._diff_statements(in_original, self._owned_by(owner))
+
+    def _read_original(self, path: Path, tree: ast.Module) -> tuple[Original, ast.Module]:
+        original = original_of(path, tree)
+        return original, ast.parse(original.path.read_bytes())
 
     def _owned_by(self, owner: str) -> list[_Statement]:
         return [statement for statement in self._statements if statement.owner == owner]

@@ -100,8 +100,6 @@ def list_provable_undoings(
 
 def _list_possible(pair: MachinePair, needed: Collection[Treatment] = ()) -> Iterator[Undoing]:
     """Yield the shortcuts that can make a difference to this copy. Two need an assignment, or more crashes."""
-    if not pair.base.shortcuts:
-        return
     is_possible = {
         Treatment.IGNORE_UNASSIGNED: bool(stage_assignment(pair)),
         Treatment.ELECT_LAST_LEADER: not FaultModel(pair).has_original_assumption(),

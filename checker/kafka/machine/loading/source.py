@@ -4,8 +4,8 @@ The user's file is the copy, and the shipped file that it began as is the origin
 the description of its original adds Kafka's properties and lemmas.
 
 A copy declares its bounds in lines such as `replicas = parameter(3)`. The base class `UserSource` turns the file into
-one function of those parameters, `_definition()`. (A copy from release 0.6.0 is written as such a function.) Calling it
-stages the model: its actions run on symbolic values, and become the formulas of a `Protocol`.
+one function of those parameters, `_definition()`. Calling it stages the model: its actions run on symbolic values, and
+become the formulas of a `Protocol`.
 
 `load_machine_source` finds the bounds, and stores them as pairs in `sizes`. Callers then ask for what they need:
 
@@ -41,8 +41,6 @@ from tidegauge.checker.kafka.machine.originals.description import (
     Treatment,
 )
 from tidegauge.checker.kafka.machine.originals.small import truncates_on_fetch
-from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
-from tidegauge.checker.kafka.machine.originals.unstamped import UNSTAMPED
 from tidegauge.checker.kafka.machine.proofs.history import imports_facts
 from tidegauge.checker.kafka.machine.proofs.visible import VISIBLE, make_visible_domain
 from tidegauge.checker.kafka.size import Estimate, estimate_size
@@ -98,6 +96,7 @@ class MachineSource(UserSource):
     """
 
     _is_machine = True  # tells generic code, which cannot import this class, that the file is a copy of Kafka
+    _pair_class = MachinePair
     # These two choose what `protocol()` returns. If both are set, `is_for_induction` wins.
     is_original: bool = False  # the machine that the file is a copy of
     is_for_induction: bool = False  # only the copy's invariants, lemmas and steps, which are quicker to stage
@@ -291,7 +290,7 @@ def _stage_pair_and_variant(source: MachineSource, function: Callable[..., Any])
     """Stage the copy and its original. `function` is part of the key, since an edit of the file gives another."""
     copy = source.as_written()
     location = definition(function)  # its file and line, for errors
-    pair = MachinePair(copy, source.base, source.size, location, source.unedited_actions)
+    pair = source._pair_class(copy, source.base, source.size, location, source.unedited_actions)
     undone = rename_guessing_bounds(source.undone, Treatment.LOSE_MESSAGES)
     return pair, as_variant(pair, location, source.source_diff(), source.auxiliaries, undone)
 
@@ -346,24 +345,29 @@ def _parameter_defaults(function: Callable[..., Any]) -> dict[str, Any]:
 
 
 def load_machine_source(name: str, path: Path) -> MachineSource:
-    """Load a copy, which runs its file. Any further parameter with an integer as its default is a bound too."""
-    # These are the shipped models: that of 0.6.0, and the later ones that a copy names in `__original__`.
-    if any(path.resolve() == original.path.resolve() for original in (UNSTAMPED, *STAMPED.values())):
-        raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME")
+    """Load a copy, which runs its file."""
     source = MachineSource(name, path, MACHINE_FUNCTION)
+    require_default_bounds(source, DEFAULT_MACHINE_BOUNDS)
+    return add_bounds(source)
+
+
+def require_default_bounds(source: MachineSource, defaults: Mapping[str, int]) -> None:
+    """Refuse a file that is no copy with these defaults. Other values of the bounds belong in the spec."""
     function = source._definition()
     if not callable(function):
-        raise ModelError(f"{source.function} is no function", where=SourceLocation(str(path), 0))
+        raise ModelError(f"{source.function} is no function", where=SourceLocation(str(source.path), 0))
+    if source.path.resolve() == source.base.path.resolve():
+        raise UsageError(f"{source.path} is what copies are compared with", instead="Run tidegauge new NAME")
     copy_defaults = _parameter_defaults(function)
+    for bound, value in defaults.items():
+        if copy_defaults.get(bound) != value:
+            raise _changed_bound_error(source, function, bound)
+
+
+def add_bounds(source: MachineSource) -> MachineSource:
+    """Give the copy the standard bounds. Any further parameter with an integer as its default is a bound too."""
+    copy_defaults = _parameter_defaults(source._definition())
     original_defaults = _parameter_defaults(load_original_function(source.base))
-    # Bounds belong in the spec, so a copy must keep their defaults. Those of 0.6.0 differ from today's, so accept
-    # either set, and report a difference from the nearer one.
-    differing = (
-        [bound for bound in DEFAULT_MACHINE_BOUNDS if copy_defaults.get(bound) != defaults[bound]]
-        for defaults in (DEFAULT_MACHINE_BOUNDS, original_defaults)
-    )
-    if changed_bounds := min(differing, key=len):
-        raise _changed_bound_error(source, function, changed_bounds[0])
     extra_bounds = {
         key: value for key, value in copy_defaults.items() if type(value) is int and key not in original_defaults
     }
@@ -379,11 +383,9 @@ def _changed_bound_error(source: MachineSource, function: Callable[..., Any], bo
             where=location,
             instead=f"Move all parameters, and the types that use them, back to {source.path.name}",
         )
-    # A current machine has a line for each bound. That of 0.6.0 has them in the signature of its one function.
-    has_line_per_bound = source.base.is_typed
     return ModelError(
         f"the machine changes the parameter {bound}",
-        where=location if has_line_per_bound else definition(function),
+        where=location,
         why="The bounds are part of the question",
         instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
     )

@@ -22,7 +22,6 @@ from typing import Any, cast
 from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
 from tidegauge.checker.kafka.machine.assumptions.assigned_replicas import list_assignment_invariants
 from tidegauge.checker.kafka.machine.assumptions.fault_model import list_loss_actions
-from tidegauge.checker.kafka.machine.comparison.source_diff import MACHINE_FUNCTION
 from tidegauge.checker.kafka.machine.harsher.added_faults import DesignParts
 from tidegauge.checker.kafka.machine.harsher.symbolic_faults import list_symbolic_faults
 from tidegauge.checker.kafka.machine.loading.claims import (
@@ -102,7 +101,6 @@ def _require_same_meaning(source: MachineSource, _function: object) -> None:
 
     `_function` only serves as a cache key. It is the loaded machine, which is a new object after any edit of its files.
     """
-    trees = source._syntax_of_files()
     forbidden_code = (
         # These three can learn that a bound is unknown.
         (_is_try, "the file has a try statement", "Test with if"),
@@ -111,12 +109,12 @@ def _require_same_meaning(source: MachineSource, _function: object) -> None:
         # This one could run code after the real `protocol`.
         (_defines_protocol, "the file defines its own protocol", "Use another name"),
     )
-    for path, tree in trees.items():
+    for path, tree in source._syntax_of_files().items():
         for is_refused, problem, instead in forbidden_code:
             if node := next(filter(is_refused, ast.walk(tree)), None):
                 raise _refusal_error(path, node, problem, instead)
     # The first tree is the machine's own file, and the others are the files that it imports.
-    _require_protocol_last(source, next(iter(trees.values())))
+    _require_protocol_last(source, source.source_diff().trees[0][1])
 
 
 def _require_protocol_last(source: MachineSource, tree: ast.Module) -> None:
@@ -126,10 +124,6 @@ def _require_protocol_last(source: MachineSource, tree: ast.Module) -> None:
     happens after the call would change them in this form alone.
     """
     last_statement = tree.body[-1]
-    if not source.base.is_typed:  # the machine of 0.6.0 is one function
-        for statement in tree.body:
-            if isinstance(statement, ast.FunctionDef) and statement.name == MACHINE_FUNCTION:
-                last_statement = statement.body[-1]
     callee = getattr(getattr(last_statement, "value", None), "func", None)  # the `f` of `x = f(...)` or `return f(...)`
     if getattr(callee, "id", "") != "protocol":
         problem = "the machine does not end with protocol(...)"
@@ -206,7 +200,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     if source.undone:
         raise ModelError("shortcuts are undone only within bounds", where=SourceLocation(str(source.path), 0))
     # Pass the source without its bounds, so that one cached inspection serves them all.
-    _require_same_meaning(MachineSource(source.name, source.path, source.function), source._definition())
+    _require_same_meaning(type(source)(source.name, source.path, source.function), source._definition())
     original = source.base  # the shipped machine that the user copied
     symbolic_bounds = {name: least for name, least in LEAST.items() if name not in fixed}
     if source.is_any_cluster:
@@ -227,7 +221,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     form = Form(
         variables={**copy.variables, VISIBLE: make_visible_domain(sizes)},
         start=copy.start,
-        action_functions=[add_visible_updates(action, original.is_typed) for action in actions],
+        action_functions=[add_visible_updates(action) for action in actions],
         functions=kafka_claims + auxiliary_lemmas(source.auxiliaries, user_terms.restated) + user_claims,
         domains={**kafka_state.domains(sizes), **copy.domains},
         mechanisms=mechanisms,
@@ -252,7 +246,7 @@ def _list_faults(
     design = DesignParts(source.base, actions, brokers, collect_restated_terms(copy.functions).get(ASSIGNED))
     pair = replace(source, auxiliaries=NO_AUXILIARIES, lossy_kinds=()).pair()
     for fault in list_symbolic_faults(pair, design, undone, unedited_actions):
-        function = add_visible_updates(fault, source.base.is_typed).function
+        function = add_visible_updates(fault).function
         yield replace(fault, function=add_history_updates(function) if source.auxiliaries.has_history else function)
 
 

@@ -120,7 +120,7 @@ def _add_all_but_claims(
 ) -> Protocol:
     """Return the copy with Kafka's fairness and its ways to describe a trace, but without any invariant or lemma."""
     # Kafka's lemmas read `visible`, the record that was first committed at each offset.
-    copy = with_visible(pair.copy, pair.bounds, pair.base.is_typed)
+    copy = with_visible(pair.copy, pair.bounds)
     user_variables = _variable_names(pair.added_cells) - _variable_names(pair.original.cells)
     kafka_actions = pair.original.action_named
     actions = (
@@ -188,8 +188,6 @@ def _add_further_claims(
     """Add Kafka's invariants, and the auxiliary and the user's lemmas, which can read all that Kafka's lemmas can."""
     claims = [*list_main_claims(base, mechanisms), *base.further_invariants, *list_assignment_invariants(copy._terms)]
     full_protocol = adding(full_protocol, claims, mechanisms)
-    if not base.is_typed:  # a copy from 0.6.0 keeps its lemmas as it has staged them
-        return replace(full_protocol, lemma_sources=(*full_protocol.lemma_sources, *copy.lemma_sources))
     # These are the user's lemmas as Python functions, with their keyword arguments.
     user_lemmas, user_mechanisms = copy._as_given
     return adding(
@@ -207,7 +205,7 @@ def with_claims(copy: Protocol, base: Original, bounds: Mapping[str, int], auxil
     mechanisms = _build_mechanisms(copy, base, bounds, auxiliaries)
     # Clear the copy's invariants and lemmas, so that Kafka's come first.
     without_claims = replace(
-        with_visible(copy, bounds, base.is_typed),
+        with_visible(copy, bounds),
         invariants=(),
         progress=tuple(liveness for liveness in copy.progress if not isinstance(liveness, RecoveryCondition)),
         lemma_sources=(),

@@ -204,7 +204,6 @@ class Original:
     #: The invariants that every copy gets beside `Durability` and `Agreement`.
     further_invariants: Sequence[PredicateFunction] = ()
     has_on_fetch: bool = False  # a parameter lets its followers find divergence by a fetch
-    is_typed: bool = True  # it names the actor of each action
     has_any_cluster_proof: bool = False  # it can be proved for any number of brokers
     has_epoch_history: bool = False  # a proof may add the history of epochs
     #: The name of another machine whose stored files it uses. They are only hints, and are checked again.

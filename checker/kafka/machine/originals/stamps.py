@@ -21,7 +21,6 @@ from tidegauge.checker.kafka.machine.originals.description import (
 from tidegauge.checker.kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.machine.originals.storage import STORAGE
-from tidegauge.checker.kafka.machine.originals.unstamped import UNSTAMPED
 from tidegauge.checker.spec.designs import STAMP
 from tidegauge.model.errors import ModelError, SourceLocation
 
@@ -30,15 +29,16 @@ STAMPED: Final = {machine.name: machine for machine in (SMALL, MESSAGES, STORAGE
 
 def original_of(path: Path, tree: ast.Module) -> Original:
     """Return the machine that the file's stamp names. Raises `ModelError` for a stamp that is not known."""
+    line = 0
     for node in tree.body:
         match node:
             case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, value) if name == STAMP:
                 if original := STAMPED.get(getattr(value, "value", "")):  # only a literal has the text in `value`
                     return original
-                known = listed([*map(repr, STAMPED)])
-                raise ModelError(
-                    f"{STAMP} names no machine",
-                    where=SourceLocation(str(path), node.lineno),
-                    instead=f"Restore the line, or upgrade tidegauge. This version has {known}",
-                )
-    return UNSTAMPED
+                line = node.lineno
+                break
+    raise ModelError(
+        f"{STAMP} names no machine",
+        where=SourceLocation(str(path), line),
+        instead=f"Restore the line, or upgrade tidegauge. This version has {listed([*map(repr, STAMPED)])}",
+    )

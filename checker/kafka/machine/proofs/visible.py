@@ -5,10 +5,8 @@ entries stay, even if the records are later lost. Kafka's lemmas need the variab
 it. So a user's edited copy of the Kafka state machine leaves it out, and its updates are derived here.
 
 Only a step that assigns `acknowledged` (each record's committed offset) gets updates. Every commit must assign that,
-as `changed_assumptions.py` checks, whereas a follower moves its high watermark without committing anything.
-
-Which records such a step commits is read off the high watermarks. The exception is a copy from release 0.6.0, for which
-`is_typed` is false. There it is read off `acknowledged`, to agree with that release's stored traces and checkpoints.
+as `changed_assumptions.py` checks, whereas a follower moves its high watermark without committing anything. Which
+records such a step commits is read off the high watermarks.
 
 All this is written twice. `with_visible` is for fixed bounds, where steps are expressions over cells.
 `add_visible_updates` is for the proof with symbolic bounds. That proof checks by SAT that the two agree at small
@@ -24,7 +22,7 @@ from typing import Any, Final
 
 from tidegauge.checker.kafka.machine.comparison.cells import assignments_of, cells_of, value_after
 from tidegauge.checker.kafka.machine.comparison.rewriting import add_variable
-from tidegauge.model.language import Map, Option, Range, copy_of, first, maximum, where
+from tidegauge.model.language import Map, Option, Range, copy_of, first, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol, Step, Update
@@ -42,7 +40,7 @@ def make_visible_domain(bounds: Mapping[str, Any]) -> Map:
     return Map(Range(0, bounds["log_size"] - 1), Option(make_record_domain(bounds)))
 
 
-def with_visible(copy: Protocol, bounds: Mapping[str, int], is_typed: bool) -> Protocol:
+def with_visible(copy: Protocol, bounds: Mapping[str, int]) -> Protocol:
     """Return the copy with the variable, and with its updates in each step that assigns `acknowledged`."""
     extended_copy = add_variable(copy, VISIBLE, make_visible_domain(bounds))
     visible = extended_copy.cells[len(copy.cells) :]  # one cell for each offset
@@ -53,16 +51,12 @@ def with_visible(copy: Protocol, bounds: Mapping[str, int], is_typed: bool) -> P
     def commit_cases(step: Step, offset: int) -> Iterator[tuple[ex.Expr, ex.Expr]]:
         """Yield the conditions that the step commits the offset, each with its record. The last that holds counts."""
         offset_expr = ex.constant(offset)
-        if is_typed:
-            for watermark in reversed(high_watermarks):  # so the first broker counts, as in the symbolic form
-                passes = ex.conjunction(
-                    (ex.at_most(watermark.read(), offset_expr), ex.less(offset_expr, value_after(step, watermark)))
-                )
-                record = by_path[*watermark.path.names[:2], "log", str(offset), "id"]  # in the same broker's log
-                yield passes, value_after(step, record)
-        else:
-            for number, cell in enumerate(acknowledged):
-                yield ex.equal(value_after(step, cell), offset_expr), ex.constant(number)
+        for watermark in reversed(high_watermarks):  # so the first broker counts, as in the symbolic form
+            passes = ex.conjunction(
+                (ex.at_most(watermark.read(), offset_expr), ex.less(offset_expr, value_after(step, watermark)))
+            )
+            record = by_path[*watermark.path.names[:2], "log", str(offset), "id"]  # in the same broker's log
+            yield passes, value_after(step, record)
 
     def visible_updates(step: Step) -> Iterator[Update]:
         """Yield the updates of `visible`. An offset that has a record keeps it."""
@@ -93,7 +87,7 @@ def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
     )
 
 
-def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunction:
+def add_visible_updates(action: ActionFunction) -> ActionFunction:
     """Wrap an action of the symbolic form, so that it also updates `visible`, as the steps of `with_visible` do.
 
     The wrapper runs once on symbolic values, each of which holds its formula in `_term`. `where(c, a, b)` is their `a
@@ -107,14 +101,11 @@ def add_visible_updates(action: ActionFunction, is_typed: bool) -> ActionFunctio
         action.function(state, *arguments, **rules)
         if state.acknowledged._term is acknowledged._term:  # the same formula, so the action has not assigned it
             return
-        is_broker_count_unknown = before._domain.key._has_unknown_size  # never so for a copy from 0.6.0
-        if is_broker_count_unknown:
+        if before._domain.key._has_unknown_size:  # the number of brokers
             _note_commits_of_any_broker(state, before)
-        elif is_typed:
+        else:
             for replica in list(before):
                 _note_commits_of_broker(state, before[replica].high_watermark, state.replicas[replica])
-        else:
-            _note_acknowledged(state)
 
     return replace(action, function=step)
 
@@ -152,13 +143,3 @@ def _note_commits_of_any_broker(state: Any, before: Any) -> None:
         _note_commits_of_broker(state, before[broker].high_watermark, state.replicas[broker])
     else:
         state.visible = state.visible.mapped(entry)
-
-
-def _note_acknowledged(state: Any) -> None:
-    """Note at each offset the last record that `acknowledged` has there. -1 stands for none."""
-    offsets = state.acknowledged
-
-    def entry(offset: Any, old: Any) -> Any:
-        return where(old.is_none, maximum(where(offsets[record] == offset, record, -1) for record in offsets), old)
-
-    state.visible = state.visible.mapped(entry)
