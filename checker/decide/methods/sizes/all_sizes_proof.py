@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
+from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
@@ -27,11 +28,15 @@ from tidegauge.checker.decide.checks.rows import MethodResult, Plan
 from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.decide.methods.action_coverage import actions_with_user_code
 from tidegauge.checker.decide.methods.findings import shortcuts
+from tidegauge.checker.kafka.machine.originals.description import MAIN_INVARIANTS
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.symbolic import protocol_for_induction
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import evaluate
+
+if TYPE_CHECKING:
+    from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesAttempt
 
 
 def prove_for_all_sizes(
@@ -60,6 +65,9 @@ def prove_for_all_sizes(
                 auxiliaries=check.auxiliaries,
             )
             check.note_unedited(attempt.unedited_actions)
+            if (breach := attempt.find_breaking_fault()) and _awaits_harsher_lemmas(check, attempt):
+                yield ShortcutNeeded(*breach)
+                return
             # This generator runs the proof, and pauses at each step that fails. A step is written "action(arguments)".
             for step in attempt.failed_steps():
                 action = step.partition("(")[0]
@@ -89,6 +97,13 @@ def prove_for_all_sizes(
     comparison.note_excluded(attempt.induction, proof.scope)
     shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
     yield proof
+
+
+def _awaits_harsher_lemmas(check: MachineCheck, attempt: AllSizesAttempt) -> bool:
+    """Whether a fault has cost both main invariants their guesses, so that the plan will guess and prove again."""
+    certificate, _ = attempt.small_bounds_proof
+    is_first_attempt = check.latest(ShortcutNeeded) is None
+    return is_first_attempt and bool(check.auxiliaries.guesses) and {*MAIN_INVARIANTS}.isdisjoint(certificate.names)
 
 
 def specs_with_cti(check: MachineCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
