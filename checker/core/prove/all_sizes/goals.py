@@ -39,7 +39,6 @@ from tidegauge.checker.core.prove.all_sizes.recorded import FormulaNames, ProofR
 from tidegauge.checker.core.prove.all_sizes.solver import Solver, SolverContext
 from tidegauge.checker.core.prove.all_sizes.symmetry import Symmetry
 from tidegauge.checker.core.prove.all_sizes.trees import Tree
-from tidegauge.checker.core.prove.answers import Refuted
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.protocol import Cell
@@ -47,8 +46,6 @@ from tidegauge.model.language.symbolic.terms import REPLICAS_BOUND
 
 #: Rounds of instances for one attempt at a goal.
 MAX_ROUNDS: Final = 400
-#: Conflicts after which SAT leaves a goal to z3.
-_SCREENING_CONFLICTS: Final = 4_000
 #: Premises with more nested quantifiers than this are tried last.
 _MAX_SHALLOW_DEPTH: Final = 2
 #: The bounds at which SAT looks for a failing step among many replicas. They can be this small because that step may
@@ -157,15 +154,6 @@ class GoalProver(ExitStack):
                     return False
                 self._proved_goals.append(goal)
         return True
-
-    def fails_at_small_bounds(self, goal: Formula) -> bool:
-        """Whether SAT soon finds a state in which the claims hold and the goal does not. z3 is far slower at that."""
-        return isinstance(self._screening_solver.prove(self._shared.small_encoder(goal)), Refuted)
-
-    @cached_property
-    def _screening_solver(self) -> SatSolver:
-        assumptions = self._condition, self._shared.in_domains, self._hypothesis
-        return self.enter_context(self._shared.small_encoder.make_solver(*assumptions, budget=_SCREENING_CONFLICTS))
 
     def accept_claim(self, claim: Formula, name: str) -> None:
         """Let later goals use a claim that a theorem has settled, as they would if it had been proved here."""

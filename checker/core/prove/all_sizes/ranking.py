@@ -23,8 +23,9 @@ from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesCertificate
 from tidegauge.checker.core.prove.all_sizes.distant_bounds import state_independence
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.formulas import Formula
-from tidegauge.checker.core.prove.all_sizes.goals import GoalProver, ProofSetup, SharedProofState, StepContext
+from tidegauge.checker.core.prove.all_sizes.goals import GoalProver, ProofSetup, SharedProofState
 from tidegauge.checker.core.prove.all_sizes.recorded import Records
+from tidegauge.checker.core.prove.all_sizes.recovery_goals import RecoveryGoalProver
 from tidegauge.checker.core.prove.all_sizes.solver import Solver, SolverContext
 from tidegauge.checker.core.prove.all_sizes.substitution import StateReader
 from tidegauge.checker.core.prove.all_sizes.system import Step
@@ -107,7 +108,6 @@ class RankingProver(ExitStack):
         self._system = system = encodings.system
         self._invariants = invariants
         self._records = records
-        self._has_failed = False
         low, high = system.limits[question.selector.value]
         self.cases = [f.constant(code, question.selector.sort) for code in range(low.value, high.value)]
         #: The plans of each position that is proved.
@@ -136,7 +136,7 @@ class RankingProver(ExitStack):
         self._goals = self._make_goal_prover(self._hypothesis)
 
     def _make_goal_prover(self, hypothesis: Formula) -> GoalProver:
-        return self.enter_context(GoalProver(self._shared, {"": hypothesis}, StepContext(records=self._records)))
+        return self.enter_context(RecoveryGoalProver(self._shared, hypothesis, self._records))
 
     def _is_implied(self, goal: Formula, name: str) -> bool:
         """Whether the hypothesis is shown to imply the goal. The name only selects hints."""
@@ -144,11 +144,7 @@ class RankingProver(ExitStack):
         key = proof_cache.make_key(self._shared.in_domains, self._hypothesis, goal)
         if key not in proof_cache:
             self._shared.context.work_spent = 0
-            # While all proposals succeed, as for a small edit, z3 only replays records, which is quicker than SAT.
-            if self._has_failed and self._goals.fails_at_small_bounds(goal):
-                return False
             if not self._goals.prove_claim(goal, name):
-                self._has_failed = True
                 return False
             proof_cache.add(key)
         return True
