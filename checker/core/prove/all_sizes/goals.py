@@ -261,6 +261,7 @@ class GoalProver(ExitStack):
             first_choice = [premise for premise in candidates if premise.binder_depth <= _MAX_SHALLOW_DEPTH]
         else:
             first_choice = [*dict.fromkeys((*proved_premises, *filter(self._is_costly, candidates)))]
+            candidates = [*dict.fromkeys((*first_choice, *candidates))]
         selected_premises = self._minimise_premises(goal, first_choice, preferred_premises)
         if selected_premises is None:
             return self._minimise_premises(goal, candidates, preferred_premises)
