@@ -1,10 +1,11 @@
-"""Tells a waiting user what an edited machine needs to declare or rewrite, before any long proof begins."""
+"""Tells a waiting user what is known of an edit, and what to declare or rewrite, before any long proof begins."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from tidegauge.checker.base.notes import Provisional, report_interim_result
+from tidegauge.checker.base.text import listed
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.decide.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.methods.findings.dismissals import add_guesses, dismiss_provisionally
@@ -42,6 +43,15 @@ def announce_declarations(check: BoundedCheck) -> None:
         ]
         if text := " ".join(warnings).strip():
             report_interim_result(check.clock.observer, Provisional(f"So far, provisionally: {text}"))
+
+
+def announce_open_invariants(check: BoundedCheck) -> None:
+    """Say what is known before the search for lemmas, which may take minutes."""
+    if check.is_announced and current_results().announcer:
+        names = listed([invariant.name for invariant in check.invariants_to_prove])
+        facts = f"no search has found a violation, and the written lemmas do not prove {names}"
+        text = f"So far: {facts}. Still open: further lemmas and longer searches."
+        report_interim_result(check.clock.observer, Provisional(text))
 
 
 def announce_refusal(check: BoundedCheck) -> None:

@@ -32,7 +32,11 @@ from tidegauge.checker.decide.methods import (
     searches,
     walks,
 )
-from tidegauge.checker.decide.methods.early_declarations import announce_declarations, announce_refusal
+from tidegauge.checker.decide.methods.early_declarations import (
+    announce_declarations,
+    announce_open_invariants,
+    announce_refusal,
+)
 from tidegauge.checker.decide.methods.failed_induction import is_machine
 from tidegauge.checker.decide.methods.last_counterexample import replay_last_counterexample
 from tidegauge.checker.decide.plans import budgets
@@ -191,15 +195,19 @@ def has_awaits(check: BoundedCheck) -> bool:
     return any(action._role for action in check.protocol.actions)
 
 
+_ANNOUNCE_OPEN_INVARIANTS: Final = Row(
+    "open invariants", announce_open_invariants, when=[is_machine, c.is_unrefuted, c.needs_lemmas], once=True
+)
 _CHEAP_LEMMAS_AND_BUGS: Final[Plan] = [
     # One lost message, or one crash at a `disk()`, may stall such a design. Its guesses take longer than this search.
-    Block([EARLY_STUCK_SEARCH], when=[has_awaits]),
+    Block([EARLY_STUCK_SEARCH, _ANNOUNCE_OPEN_INVARIANTS], when=[has_awaits]),
     GUESS_ABOUT_RECORDS,
     GUESS_BRIEFLY,  # this costs less than any search below
     # Finding a stuck state, from which the partition cannot recover, takes seconds and spares the slow rows below.
     Block([EARLY_STUCK_SEARCH], when=[c.has_invariant_to_prove]),
     REUSE_CACHED_LEMMAS,
     _WALKS,
+    _ANNOUNCE_OPEN_INVARIANTS,
     Block([START_LATER_PARTS], when=[is_machine, c.is_unrefuted]),
     # The long proofs come after this.
     Row("declarations", announce_declarations, when=[is_machine, c.is_unrefuted, unless(c.has_other_policy)]),
