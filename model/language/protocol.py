@@ -13,13 +13,14 @@ from __future__ import annotations
 
 import hashlib
 import pathlib
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.internal.seen import Caution
+from tidegauge.model.language.calls.roles import StepRole
 from tidegauge.model.language.domains import (
     Domain,
     Key,
@@ -231,6 +232,21 @@ class Protocol:
     @cached_property
     def action_named(self) -> dict[str, Action]:
         return {action.name: action for action in self.actions}
+
+    @cached_property
+    def _last_resumptions(self) -> dict[str, str]:
+        """For each derived action that goes on from the last await of an action, that action's name."""
+        origins = {action.name: action._origin for action in self.actions if action._origin}
+        return {
+            name: origin.action
+            for name, origin in origins.items()
+            if origin.role is StepRole.RESUME
+            and all(other.number <= origin.number for other in origins.values() if other.action == origin.action)
+        }
+
+    def _add_resumed_actions(self, names: Collection[str]) -> set[str]:
+        """Return these actions, and those that they complete. One that waits for a commit can never run in one step."""
+        return {*names, *(action for name, action in self._last_resumptions.items() if name in names)}
 
     @cached_property
     def step_numbers(self) -> dict[tuple[str, tuple[int, ...]], int]:

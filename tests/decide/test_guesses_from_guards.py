@@ -5,9 +5,11 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from schedule import instead_of
+from harsher_runs import TINY, check_as_command
+from schedule import instead_of, skip_later_searches
 from typed_edits import field, project, redesign
 
+from tidegauge.checker.core.result.meaning import is_for_all_sizes
 from tidegauge.checker.decide.methods.guessing import guess_with_history
 from tidegauge.checker.kafka.machine.originals.small import SMALL
 from tidegauge.checker.kafka.restrictions.design import design_of
@@ -68,12 +70,6 @@ def check_design():
     return checked, json.loads(Path("out.json").read_text(encoding="utf-8"))
 
 
-def test_a_batch_is_proved_by_guesses():
-    write_design()
-    guessed = tidegauge("lemmas", "mine", "--guess", "--workers=1")
-    assert (guessed.code, "are_committed(state, m.records)" in guessed.out) == (0, True)
-
-
 def test_a_follower_that_may_lead_by_then_needs_a_declaration():
     design = write_design(PULL.replace("    require(own.leader_epoch == asked_in)\n", ""))
     assert "pull:acknowledged" in design_of(load_spec(design)).undeclared
@@ -104,3 +100,37 @@ def test_a_pushed_high_watermark_needs_no_history(monkeypatch):
     project("", redesign("pushed-watermark-fix"), "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2 }")
     guessed = tidegauge("lemmas", "mine", "--guess", "--workers=1")
     assert (guessed.code, "is_known_committed(state, m.high_watermark, m.epoch)" in guessed.out) == (0, True)
+
+
+AWAIT_COMMIT = """
+@action(by=Broker)
+async def await_commit(state: State, leader: Replica) -> None:
+    own = state.replicas[leader]
+    end: Offset = len(own.log)
+    require(own.leader == leader, own.high_watermark < end)
+    await pause()
+    require(own.high_watermark >= end + {})
+    own.is_busy = False
+
+actions = [
+    await_commit,
+"""
+
+
+@pytest.mark.parametrize(
+    ("method", "further_records", "is_dead"), [("auto", 0, False), ("auto", 1, True), ("search", 0, False)]
+)
+def test_an_action_that_waits_for_a_commit_runs_if_it_can_end(method, further_records, is_dead):
+    edits = *field("Broker", "is_busy: bool"), "import handler", "import pause"
+    write_design(AWAIT_COMMIT.format(further_records), *edits, spec=f"{TINY}\nprogress = []")
+    checked = tidegauge("check", "mine", "--workers=1", f"--method={method}", "--json=-")
+    assert checked.code != 2, checked.err
+    result = json.loads(checked.out)
+    assert ("await_commit" in result["never_enabled"]) == is_dead
+
+
+def test_a_batch_is_proved_for_all_sizes(monkeypatch):
+    skip_later_searches(monkeypatch)
+    outcome = check_as_command(load_spec(write_design(spec="progress = []\nbounds = { replicas = 3 }")))
+    assert all(is_for_all_sizes(verdict._bounds) for verdict in outcome.invariants)
+    assert "are_committed(state, m.records)" in outcome._account.guesses

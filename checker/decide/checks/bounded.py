@@ -336,7 +336,8 @@ class BoundedCheck(Group):
     @property
     def covered_actions(self) -> set[str]:
         """The actions that were seen to run."""
-        return {name for evidence in self.evidence if isinstance(evidence, ActionsTaken) for name in evidence.actions}
+        names = {name for evidence in self.evidence if isinstance(evidence, ActionsTaken) for name in evidence.actions}
+        return self.protocol._add_resumed_actions(names)
 
     def raise_if_stopped(self) -> None:
         """Raise the limit that has ended its plan or its last search, if one has."""

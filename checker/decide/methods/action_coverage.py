@@ -88,7 +88,8 @@ class ActionCoverage:
 
     def never_enabled_goal(self, action: str) -> Predicate:
         """Return the invariant that no step of the action is enabled."""
-        guards = [step.enabled for step in self.check.protocol.steps if step.action == action]
+        protocol = self.check.protocol
+        guards = [step.enabled for step in protocol.steps if action in protocol._add_resumed_actions({step.action})]
         is_disabled = Formula(Shape.ATOM, negate(disjunction(guards)))
         return Predicate(f"{action} is never enabled", is_disabled, place=None, summary="")
 
@@ -117,7 +118,8 @@ def cover_actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
 
     # 2. Look for them. A step is an action with values for its parameters, and the model omits steps that plainly never
     # run. So an action without steps is dead. `Exhausted` is the evidence that its goals hold in every reachable state.
-    actions_with_steps = {step.action for step in check.full_protocol.steps}.intersection(tracked_actions)
+    protocol = check.full_protocol
+    actions_with_steps = protocol._add_resumed_actions({step.action for step in protocol.steps}) & {*tracked_actions}
     yield Exhausted(
         check.scope, [coverage.never_enabled_goal(name) for name in tracked_actions if name not in actions_with_steps]
     )
@@ -141,7 +143,7 @@ def find_running_actions(spec: Spec, actions: set[str], options: Options) -> set
     options = replace(options, depth=None, coverage=False, checkpoint=None, resume=None, cluster=None)
     check = BoundedCheck.from_spec(replace(spec, invariants=(), reachable=()), options, options.clock(SILENT))
     covered, _ = _search_for_actions(check, actions & check.protocol.action_named.keys(), MAX_BFS_STATES)
-    return covered & actions
+    return check.protocol._add_resumed_actions(covered) & actions
 
 
 def _list_declarations_to_verify(check: BoundedCheck, spec: Spec) -> Sequence[str]:
@@ -213,7 +215,7 @@ def _cover_by_random_walks(check: BoundedCheck, target_actions: set[str], max_st
                 moves = list(successors(protocol, state))
                 if not moves:  # a deadlock
                     break
-                covered |= {step.action for step, _ in moves}
+                covered |= protocol._add_resumed_actions({step.action for step, _ in moves})
                 # The lowest random number wins, and it is scaled up by how often the action was taken.
                 step, state = min(moves, key=lambda move: rng.random() * (1 + times_taken[move[0].action]))
                 times_taken[step.action] += 1
@@ -226,6 +228,7 @@ def _cover_by_search(check: BoundedCheck, target_actions: set[str], max_states: 
     key = check.make_cache_key(__name__, max_states, MAX_BFS_STATES, *sorted(missing))
     covered, is_complete = recall(check.cache, key, tuple) or _search_for_actions(check, missing, max_states)
     remember(check.cache, key, (covered, is_complete))
+    covered = check.protocol._add_resumed_actions(covered)
     yield check.make_coverage_evidence(covered)
     if is_complete:
         yield Exhausted(

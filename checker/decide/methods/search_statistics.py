@@ -95,9 +95,8 @@ def _find_dead_actions(search: Search, excused_actions: Sequence[str]) -> tuple[
     if not search.exploration.complete:
         return ()
     times_taken = by_action(search.protocol, search.exploration.steps_taken)
-    dead_actions = (
-        action.name for action in search.protocol.actions if action.possible and not times_taken[action.name]
-    )
+    taken = search.protocol._add_resumed_actions([name for name, count in times_taken.items() if count])
+    dead_actions = (action.name for action in search.protocol.actions if action.possible and action.name not in taken)
     return tuple(name for name in dead_actions if name not in excused_actions)
 
 
