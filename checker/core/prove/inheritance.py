@@ -121,6 +121,7 @@ class Inheritance(ABC, Generic[Node]):
     def digest(self, formula: Any) -> str:
         if formula in self._digests:
             return self._digests[formula]
+        node: Any
         for node in walk([formula], _known=self._digests):
             variable = self._find_variable(node)
             label = repr(variable) if variable else self._label(node)

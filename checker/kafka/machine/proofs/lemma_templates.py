@@ -204,11 +204,11 @@ class LemmaTemplates:
                 key_domain = _find_key_domain(domain)
                 is_new = f"{owner}.{field}" not in self._pair.base.variables
                 if is_new and key_domain and domain != get_log_domain(self._variables):
-                    yield self._entry_template(owner, field, key_domain, brokers)
+                    yield from filter(None, [self._entry_template(owner, field, key_domain, brokers)])
 
-    def _entry_template(self, owner: str, field: str, key_domain: Scalar, brokers: list[str]) -> LemmaTemplate:
-        """Return the template over each `replica`, and each `key` that one container has."""
-        domain = self._record_domain(owner).fields[field]
+    def _entry_template(self, owner: str, field: str, key_domain: Scalar, brokers: list[str]) -> LemmaTemplate | None:
+        """Return the template over each `replica` and each `key` of one container, unless that can have no key."""
+        domain = cast("Set | Sequence | Map", self._record_domain(owner).fields[field])
         text = f"state.replicas[replica].{field}" if owner == "replicas" else f"state.{owner}.{field}"
         instances = []
         for broker, code in product(brokers, key_domain.codes()):
@@ -230,6 +230,8 @@ class LemmaTemplates:
                     ex.negate(ex.equal(self._read(*path), reset_value(self._cells[path]))) if is_sparse else ex.TRUE
                 )
             instances.append((has_key, self._make_atoms(values, roles)))
+        if not instances:
+            return None
         keys = f"range(len({text}))" if isinstance(domain, Sequence) else text
         source = _LEMMA_SOURCE.format(
             name=self._reserve_name(field),
