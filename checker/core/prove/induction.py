@@ -153,11 +153,7 @@ def prove_inductive(
 
     problem = Problem.of(protocol.cells, steps, already_proved.expr, claims, budget)
     if cache.directory:  # without a cache, everything is proved from the start
-        problem = replace(
-            problem,
-            known_claims=tuple(claim.expr for claim in given.proved) if given else (),
-            theorems=choose_theorems(protocol._further_lemmas.theorem_files, list_variables(protocol.cells)),
-        )
+        problem = _add_theorems(problem, protocol, given)
     with StepPool(problem, workers, now=any_state) as pool:
         checker = StepCache(cache, problem, pool) if cache.directory else pool
         surviving_claims, not_inductive, out_of_domain = _drop_until_inductive(
@@ -178,6 +174,14 @@ def prove_inductive(
         steps_checked=len(steps),
         issuer=_ISSUER,
         _now=any_state,
+    )
+
+
+def _add_theorems(problem: Problem, protocol: Protocol, given: InductionCertificate | None) -> Problem:
+    return replace(
+        problem,
+        known_claims=tuple(claim.expr for claim in given.proved) if given else (),
+        theorems=choose_theorems(protocol._further_lemmas.theorem_files, list_variables(protocol.cells)),
     )
 
 
