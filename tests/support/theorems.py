@@ -40,6 +40,7 @@ from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, SMALL, ST
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.model.language.expr import cells_read
 
 FOLDER = SMALL.sketch.parents[1] / "theorems"
 #: Each file's original, and the encoding that it is about.
@@ -153,16 +154,17 @@ class AtFixedBounds:
                 yield [Obligation(formula, step, step.enabled, transition, lemmas) for formula in formulas]
 
     def _list_goals(self, obligation):
+        """A step that leaves a domain has no successor. But a copy may assign otherwise what the formula ignores."""
         state = self._state
-        after = state.after(obligation.step.updates)
-        return state.circuit.conjuncts(after.holds(obligation.formula))
+        cells = cells_read(obligation.formula)
+        after = state.after(update for update in obligation.step.updates if update.cell in cells)
+        conjuncts = state.circuit.conjuncts(after.holds(obligation.formula))
+        return [state.circuit.implies(after.in_domains(), conjunct) for conjunct in conjuncts]
 
     def open_step(self, obligation):
-        """A step that leaves a domain has no successor."""
         state = self._state
         solver = SatSolver(state)
         solver.assume(*map(state.holds, [obligation.guard, *self.assumptions]))
-        solver.assume(state.after(obligation.step.updates).in_domains())
         return solver
 
     def propose_supports(self, solver, obligation, preferred):

@@ -151,9 +151,7 @@ def prove_inductive(
             group = prove_symmetry_group(symmetry_problem, budget, any_state, cache)
         steps = orbit_representatives(protocol, group)
 
-    problem = Problem.of(protocol.cells, steps, already_proved.expr, claims, budget)
-    if cache.directory:  # without a cache, everything is proved from the start
-        problem = _add_theorems(problem, protocol, given)
+    problem = _state_problem(protocol, steps, given, claims, budget, cache)
     with StepPool(problem, workers, now=any_state) as pool:
         checker = StepCache(cache, problem, pool) if cache.directory else pool
         surviving_claims, not_inductive, out_of_domain = _drop_until_inductive(
@@ -177,7 +175,17 @@ def prove_inductive(
     )
 
 
-def _add_theorems(problem: Problem, protocol: Protocol, given: InductionCertificate | None) -> Problem:
+def _state_problem(
+    protocol: Protocol,
+    steps: Sequence[Step],
+    given: InductionCertificate | None,
+    claims: Sequence[Predicate],
+    budget: int,
+    cache: Cache,
+) -> Problem:
+    problem = Problem.of(protocol.cells, steps, given.invariant if given else TRUE, claims, budget)
+    if not cache.directory:  # everything is then proved from the start
+        return problem
     return replace(
         problem,
         known_claims=tuple(claim.expr for claim in given.proved) if given else (),

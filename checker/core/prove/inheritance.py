@@ -31,7 +31,7 @@ from typing import Any, Final, Generic, NamedTuple, TypeVar
 from tidegauge.model.language.expr import walk
 
 #: `make theorems` writes the digest of the shipped files here, so that other theorems void every cached proof.
-SHIPPED_DIGEST: Final = "0256c95bcdcdd8a6b385743d8df73240"
+SHIPPED_DIGEST: Final = "657a36f6b7dd0633d7f9d7aa3f2fde9d"
 _DIGEST_LENGTH: Final = 24
 
 Node = TypeVar("Node")

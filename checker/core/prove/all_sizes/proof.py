@@ -134,13 +134,14 @@ class _TaskProver(SharedProofState):
         with self.make_goal_prover(hypothesis, task.step_context) as goal_prover:
             # Hints are small facts about the step, which may serve as premises once they are proved.
             goal_prover.prove_recorded_hints()
-            for name, claim in task.inherited_claims:
-                goal_prover.accept_claim(claim, name)
             for name, claim in task.claims_after:
                 if name in task.stronger_goals and goal_prover.prove_claim(task.stronger_goals[name], name):
                     continue
                 if not goal_prover.prove_claim(claim, name):
                     yield Failure(name, task.step, goal_prover.is_refuted, self.context.is_over_budget)
+                elif name == IN_DOMAINS:  # a theorem says nothing of a state outside the domains
+                    for inherited_name, inherited_claim in task.inherited_claims:
+                        goal_prover.accept_claim(inherited_claim, inherited_name)
 
 
 def _count_proved(setup: ProofSetup, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
