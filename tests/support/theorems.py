@@ -338,6 +338,17 @@ def write_text(encoding, premises):
     return "{\n" + ",\n".join([*parts, '"premises":{\n' + ",\n".join(lines) + "}"]) + "\n}\n"
 
 
+def store_theorems(encoding, premises, path):
+    """z3's answers depend on its earlier questions, so keep only what the test, which asks fewer, proves too."""
+    while True:
+        path.write_text(write_text(encoding, premises), encoding="utf-8")
+        theorems = inheritance.read_theorems.__wrapped__(path)
+        if not (unproved := list_unproved(encoding, theorems)):
+            return
+        for shape, changes, digests in unproved:
+            premises[shape][changes].remove(digests)
+
+
 def digest_files():
     return sha256(b"".join(path.read_bytes() for path in sorted(FOLDER.iterdir()))).hexdigest()[:32]
 
@@ -346,7 +357,7 @@ if __name__ == "__main__":
     for file_name in sys.argv[1:] or FILES:
         with TemporaryDirectory() as temporary, solver_tuning(), room_for_depth():
             staged = stage_encoding(file_name, temporary)
-            (FOLDER / f"{file_name}.json").write_text(write_text(staged, find_theorems(staged)), encoding="utf-8")
+            store_theorems(staged, find_theorems(staged), FOLDER / f"{file_name}.json")
     module = Path(inheritance.__file__)
     source = re.sub(r'(SHIPPED_DIGEST: Final = )".*"', rf'\1"{digest_files()}"', module.read_text(encoding="utf-8"))
     module.write_text(source, encoding="utf-8")

@@ -186,3 +186,13 @@ def test_a_variable_that_only_a_guard_reads_is_not_history():
     pair = load_spec(project("", edit, SMALL)).protocol_source.pair()
     names = {declared_name(pair.copy.cells[number]) for number in find_relevant_cells(pair)}
     assert names & {"replicas.asked", "replicas.noted"} == {"replicas.asked"}
+
+
+@pytest.mark.parametrize(("use", "is_reported"), [("pass", False), ("require(not state.was_acknowledged)", True)])
+@pytest.mark.slow
+def test_history_may_be_computed_from_the_originals_history(use, is_reported):
+    edit = (
+        *field("State", "was_acknowledged: bool"),
+        *action("note(me: Replica)", "require(own.up)", use, "state.was_acknowledged = bool(state.acknowledged)"),
+    )
+    assert ("note:acknowledged" in design_of(load_spec(project("", edit, SMALL))).undeclared) == is_reported

@@ -16,7 +16,7 @@ field (`path._variable`: "replicas.log.id").
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Set
 from dataclasses import replace
 from typing import Final, cast
 
@@ -32,6 +32,7 @@ from tidegauge.checker.kafka.machine.comparison.cells import (
     value_after,
 )
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair, declared_name
+from tidegauge.checker.kafka.machine.comparison.relevance import find_checked_cells
 from tidegauge.checker.kafka.machine.comparison.simple_invariants import exclude_unsent_messages
 from tidegauge.checker.kafka.machine.comparison.source_diff import SourceDiff
 from tidegauge.checker.kafka.machine.originals.description import (
@@ -72,6 +73,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
     cells_by_name = defaultdict(set)
     for cell in copy.cells:
         cells_by_name[declared_name(cell)].add(cell.number)
+    own_history = {cell.number for cell in pair.added_cells} - find_checked_cells(pair)
     provenance = MessageProvenance(pair)
     is_possible = exclude_unsent_messages(pair)
     storage = StorageRules(pair)
@@ -119,7 +121,7 @@ def find_changed_assumptions(pair: MachinePair, source_diff: SourceDiff) -> Iter
             )
         for finding in storage.check_deleted_entries(step, source_diff):
             yield finding._replace(states=ex.conjunction((finding.states, is_possible)))
-        yield from _check_history_reads(pair, step, source_diff)
+        yield from _check_history_reads(pair, step, source_diff, own_history)
 
 
 def _list_blamed_variables(rule_name: str, name: str) -> list[str]:
@@ -218,10 +220,13 @@ def _check_crash_effects(pair: MachinePair, step: Step) -> Iterator[Breach]:
             yield "sent in a crash", name, f"send {name} as it crashes", ex.conjunction((step.enabled, *is_new))
 
 
-def _check_history_reads(pair: MachinePair, step: Step, source_diff: SourceDiff) -> Iterator[ChangedAssumption]:
+def _check_history_reads(
+    pair: MachinePair, step: Step, source_diff: SourceDiff, own_history: Set[int]
+) -> Iterator[ChangedAssumption]:
     """Yield a finding for each read of history, which no broker knows.
 
-    Only the guard of a crash may read the history of crashes. An assignment to history may read any history.
+    Only the guard of a crash may read the history of crashes. An assignment to history may read any history, also
+    one to the cells of the design's `own_history`.
     """
     history = {cell.number: cell.path._variable for cell in pair.copy.cells if cell.path._variable in pair.base.history}
     guard_may_read: tuple[str, ...] = ()
@@ -229,7 +234,8 @@ def _check_history_reads(pair: MachinePair, step: Step, source_diff: SourceDiff)
         guard_may_read = tuple(pair.base.fault_limits)
     # Each use is an expression, its line, and the history that it may read.
     uses = [(condition.expr, condition.place, guard_may_read) for condition in step.guard]
-    uses += [(update.value, update.place, ()) for update in step.updates if update.cell not in history]
+    updates = (update for update in step.updates if update.cell not in own_history)
+    uses += [(update.value, update.place, ()) for update in updates if update.cell not in history]
     for expr, location, allowed in uses:
         names_read = {history[number] for number in ex.cells_read(expr) if number in history}
         for name in sorted(names_read.difference(allowed)):
