@@ -172,7 +172,7 @@ class AtFixedBounds:
         support = find_support(solver, self._list_goals(obligation), candidates, preferred)
         return [] if support is None else [support]
 
-    def proves(self, solver, obligation, lemmas):
+    def proves(self, solver, obligation, lemmas, **_):
         premises = [*map(self._state.holds, [obligation.formula, *lemmas])]
         return all(solver.prove(goal, premises) == Proved() for goal in self._list_goals(obligation))
 
@@ -232,14 +232,19 @@ class ForAllSizes:
             return []
         return [support, obligation.lemmas] if obligation.formula in obligation.lemmas else [support]
 
-    def proves(self, _solver, obligation, lemmas):
+    def proves(self, _solver, obligation, lemmas, is_stored=False):
         step = obligation.step
         name = self._names.get(obligation.formula, "fact")
         claims = {self._names.get(lemma, "fact"): lemma for lemma in (obligation.formula, *lemmas)}
         situation = StepContext(step.guard, self._hints, self._records.get(str(step)), step.skolem_count)
-        self._prover.context.work_spent = 0
-        with self._prover.make_goal_prover(claims, situation) as prover:
-            return prover.prove_claim(self._goals[obligation.formula], name)
+        # What z3 was asked before may lead it astray, so a stored theorem gets a second attempt with a new prover.
+        for is_retry in (False, True)[: 1 + is_stored]:
+            prover = _TaskProver(self._prover.setup, SolverContext(budget=10 * BUDGET)) if is_retry else self._prover
+            prover.context.work_spent = 0
+            with prover.make_goal_prover(claims, situation) as goals:
+                if goals.prove_claim(self._goals[obligation.formula], name):
+                    return True
+        return False
 
 
 def list_parts(inheritance, facts):
@@ -315,7 +320,7 @@ def list_unproved(encoding, theorems):
                 for premises in theorems.premises.get(shape, {}).get(changes, ()):
                     lemmas = [lemma for lemma in obligation.lemmas if inheritance.digest(lemma) in premises]
                     is_open = (shape, changes, premises) in unproved and guard <= premises
-                    if is_open and encoding.proves(solver, obligation, lemmas):
+                    if is_open and encoding.proves(solver, obligation, lemmas, is_stored=True):
                         unproved.remove((shape, changes, premises))
     return unproved
 

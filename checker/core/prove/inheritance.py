@@ -31,7 +31,7 @@ from typing import Any, Final, Generic, NamedTuple, TypeVar
 from tidegauge.model.language.expr import walk
 
 #: `make theorems` writes the digest of the shipped files here, so that other theorems void every cached proof.
-SHIPPED_DIGEST: Final = "657a36f6b7dd0633d7f9d7aa3f2fde9d"
+SHIPPED_DIGEST: Final = "9c5f378c569ad09ad39bdc082006fd0b"
 _DIGEST_LENGTH: Final = 24
 
 Node = TypeVar("Node")
