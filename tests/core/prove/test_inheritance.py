@@ -205,7 +205,7 @@ def test_an_initial_state_inherits_nothing(tmp_path):
 
 def test_one_argument_does_not_stand_for_two(prover_of):
     original = STABLE.replace("s.arg_one < s.limit + 1", "(s.arg_one < s.limit + 1) | (s.limit <= s.arg_one)")
-    copy = original.replace("limit <= s.arg_one", "limit <= s.arg_two") + "action set: s.limit == 0 -> s.arg_one = 2"
+    copy = original.replace("limit <= s.arg_one", "limit <= s.arg_two") + "action set: s.limit == 0 -> s.arg_one = size"
     assert not prover_of(original).proves(copy)
 
 
