@@ -235,13 +235,17 @@ class Protocol:
 
     @cached_property
     def _last_resumptions(self) -> dict[str, str]:
-        """For each derived action that goes on from the last await of an action, that action's name."""
+        """For each derived action that goes on from the last await of an action with a pause, that action's name."""
         origins = {action.name: action._origin for action in self.actions if action._origin}
+        resumptions = {name: origin for name, origin in origins.items() if origin.role is StepRole.RESUME}
+        pausing_actions = {origin.action for origin in resumptions.values() if not origin.handler}
+        # An `except` goes on from a pause too, although its call may never succeed.
+        pausing_actions -= {origin.action for origin in origins.values() if origin.role is StepRole.TIMEOUT}
         return {
             name: origin.action
-            for name, origin in origins.items()
-            if origin.role is StepRole.RESUME
-            and all(other.number <= origin.number for other in origins.values() if other.action == origin.action)
+            for name, origin in resumptions.items()
+            if origin.action in pausing_actions
+            and all(other.number <= origin.number for other in resumptions.values() if other.action == origin.action)
         }
 
     def _add_resumed_actions(self, names: Collection[str]) -> set[str]:

@@ -134,3 +134,28 @@ def test_a_batch_is_proved_for_all_sizes(monkeypatch):
     outcome = check_as_command(load_spec(write_design(spec="progress = []\nbounds = { replicas = 3 }")))
     assert all(is_for_all_sizes(verdict._bounds) for verdict in outcome.invariants)
     assert "are_committed(state, m.records)" in outcome._account.guesses
+
+
+REFUSED = """
+@action(by=Broker)
+async def ask(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    require(own.up)
+    try:
+        await refuse(state)
+    except TimeoutError:
+        own.is_busy = True
+
+@handler(by=Controller)
+async def refuse(state: State) -> None:
+    require(state.quorum.leader_epoch is None)
+
+actions = [
+    ask,
+"""
+
+
+def test_an_action_that_only_times_out_is_never_enabled():
+    write_design(REFUSED, *field("Broker", "is_busy: bool"), spec=f"{TINY}\nprogress = []")
+    _, result = check_design()
+    assert "ask" in result["never_enabled"]
