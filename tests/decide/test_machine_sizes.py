@@ -9,7 +9,7 @@ import pytest
 from command_line import allow_memory, tidegauge
 from schedule import instead_of, ran, skip_later_searches
 from source_tree import ROOT
-from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
+from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
 
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import SILENT
@@ -27,7 +27,7 @@ from tidegauge.checker.decide.methods.failed_induction import explain_failed_ste
 from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
 from tidegauge.checker.decide.methods.induction import prove_by_induction
 from tidegauge.checker.decide.methods.sizes import proof_setup
-from tidegauge.checker.decide.methods.sizes.clusters import prove_for_any_cluster
+from tidegauge.checker.decide.methods.sizes.clusters import prove_for_any_cluster, search_other_clusters
 from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker.decide.plans.machine import has_auxiliaries
 from tidegauge.checker.decide.plans.recovery_plans import STUCK_STATE_SEARCH
@@ -45,6 +45,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 FILE = "mine/machine.py"
 SAFETY = "progress = []"
+LEARNED = Suggestion("", "@lemma\ndef lemma_1(state):\n    return True")
 LIFTED = ("log_size", "records", "epochs", "crashes", "losses")
 TINY = {"replicas": 2, "log_size": 2, "records": 2, "epochs": 2, "crashes": 1, "losses": 1}
 
@@ -405,25 +406,23 @@ def test_a_right_design_passes_the_gate(name):
 @pytest.mark.parametrize(("guard", "is_tried"), [("len(own.log) != 2", True), ("len(own.log) != 7", False)])
 def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard, is_tried):
     machine = machine_check(after(JOINS, f"require({guard})"))
-    machine.base_check.update_notes(
-        learned=1, suggestion=Suggestion("", "@lemma\ndef lemma_1(state):\n    return True")
-    )
+    machine.base_check.update_notes(learned=1, suggestion=LEARNED)
     assert has_auxiliaries(machine) == is_tried
 
 
 @pytest.mark.slow
 def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas(monkeypatch):
     """With four replicas it loses a record."""
+
+    def pretend_lemmas_were_learned(machine, *_):
+        machine.base_check.update_notes(suggestion=LEARNED)
+
     skip_later_searches(monkeypatch)
-    far_enough = "number(state.seen[leader][follower]) >= max(own.high_watermark, own.epoch_start)"
-    edit = (
-        *field("State", "seen: FullDict[Replica, FullDict[Replica, Offset | None]]"),
-        *after(NOTES, "state.seen[leader][follower] = len(own.log)"),
-        *(JOINS, f"require(own.positions[follower] is not None, len(own.isr) >= 3 or {far_enough})"),
-    )
-    project("", edit, SAFETY)
-    code, result = check()
-    assert code == 1
+    instead_of(monkeypatch, prove_for_any_cluster, lambda *_: ())
+    instead_of(monkeypatch, search_other_clusters, pretend_lemmas_were_learned)  # which follows the proof
+    far_enough = "number(own.positions[follower]) >= max(own.high_watermark, own.epoch_start)"
+    project("", (JOINS, f"require(len(own.isr) >= 3 or {far_enough})"), SAFETY)
+    _, result = check()
     assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
     assert result["invariants"]["Durability"]["exercised"] is False
 

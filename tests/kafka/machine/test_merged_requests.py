@@ -20,6 +20,7 @@ from typed_edits import (
     redesign,
 )
 
+from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.kafka.restrictions.design import design_of
 
@@ -64,7 +65,8 @@ def test_a_flush_before_a_fetch_outlasts_a_lost_response():
     bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 1, crashes = 0, losses = 0 }"
     ending = run_after_a_pass(load(redesign("shortcut-flush-in-one-branch"), bounds), UNDONE)
     assert list_violations(ending) == {}
-    assert list_kinds(ending) == []
+    # Its invariant reads the positions, which a restart erases.
+    assert list_kinds(ending) == [FindingKind.ASSUMED_SHORTCUT]
 
 
 def test_a_record_that_is_dropped_and_fetched_again_can_be_lost():
