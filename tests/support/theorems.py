@@ -22,9 +22,10 @@ from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.goals import StepContext
 from tidegauge.checker.core.prove.all_sizes.inherited_steps import AllSizesInheritance, find_variables
 from tidegauge.checker.core.prove.all_sizes.lowering import Lowering
-from tidegauge.checker.core.prove.all_sizes.proof import Induction, _TaskProver
+from tidegauge.checker.core.prove.all_sizes.proof import Induction
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
 from tidegauge.checker.core.prove.all_sizes.substitution import StateReader
+from tidegauge.checker.core.prove.all_sizes.tasks import TaskProver
 from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.induction import orbit_representatives
 from tidegauge.checker.core.prove.inheritance import Theorems, digest_text
@@ -203,7 +204,7 @@ class ForAllSizes:
             self._records = attempt.advice.records
             self._names = {formula: name for name, formula in induction._claims.items()}
             setup = induction._setup._replace(in_domains=f.and_(*self.assumptions), scalarsets=())
-            self._prover = _TaskProver(setup, SolverContext(budget=BUDGET))
+            self._prover = TaskProver(setup, SolverContext(budget=BUDGET))
             lemmas = [*self._names]
             facts = list_parts(inheritance, map(system.formula_of, self._facts))
             for step in induction.steps:
@@ -239,7 +240,7 @@ class ForAllSizes:
         situation = StepContext(step.guard, self._hints, self._records.get(str(step)), step.skolem_count)
         # What z3 was asked before may lead it astray, so a stored theorem gets a second attempt with a new prover.
         for is_retry in (False, True)[: 1 + is_stored]:
-            prover = _TaskProver(self._prover.setup, SolverContext(budget=10 * BUDGET)) if is_retry else self._prover
+            prover = TaskProver(self._prover.setup, SolverContext(budget=10 * BUDGET)) if is_retry else self._prover
             prover.context.work_spent = 0
             with prover.make_goal_prover(claims, situation) as goals:
                 if goals.prove_claim(self._goals[obligation.formula], name):

@@ -69,4 +69,5 @@ class BoundedInheritance(Inheritance[Expr]):
                 return -operands[0]
             return circuit.all_of(operands) if node.op is Op.AND else circuit.any_of(operands)
 
-        return self.strengthen(claim, transition, after.holds, with_arguments.holds, connect) or after.holds(claim)
+        stronger_goal = self.strengthen(claim, transition, after.holds, with_arguments.holds, connect)
+        return stronger_goal or after.holds(claim)

@@ -12,7 +12,7 @@ from z3_contexts import assert_contexts_are_freed
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.processes import side_by_side
-from tidegauge.checker.core.prove.all_sizes import audit, proof, solver
+from tidegauge.checker.core.prove.all_sizes import audit, solver, tasks
 from tidegauge.checker.core.prove.all_sizes.proof import Induction
 from tidegauge.checker.core.prove.induction import IN_DOMAINS
 from tidegauge.checker.decide.proofs import all_sizes as all_sizes
@@ -236,11 +236,11 @@ def test_workers_find_the_same_first_failure(trouble, monkeypatch):
     text += "action trip(at: Slot): size == 5 -> s.m[at] = True\n"
     alone = next(induction_of(text).failures(SILENT))
     if trouble == "dies":
-        monkeypatch.setattr(proof, "side_by_side", lambda _, __, *more, **named: ending_workers(*more, **named))
+        monkeypatch.setattr(tasks, "side_by_side", lambda _, __, *more, **named: ending_workers(*more, **named))
     if trouble == "memory":
-        monkeypatch.setattr(proof.Lookout, "current", proof.Lookout(most_memory=2**40))
-        monkeypatch.setattr(proof, "resident_memory", lambda: 2**40 - 2)
-    assert next(induction_of(text).failures(SILENT, workers=2)) == alone == proof.Failure("Safe", "trip(at=any)")
+        monkeypatch.setattr(tasks.Lookout, "current", tasks.Lookout(most_memory=2**40))
+        monkeypatch.setattr(tasks, "resident_memory", lambda: 2**40 - 2)
+    assert next(induction_of(text).failures(SILENT, workers=2)) == alone == tasks.Failure("Safe", "trip(at=any)")
 
 
 def ending_workers(*more, **named):
@@ -254,23 +254,20 @@ def test_a_step_that_depends_on_earlier_questions(earlier, is_proved, workers, m
 
     def moody(prover, task):
         prover.asked = getattr(prover, "asked", -1) + 1
-        return iter([proof.Failure("Safe", task.step)] * (task.step == "a7()" and prover.asked not in earlier))
+        return iter([tasks.Failure("Safe", task.step)] * (task.step == "a7()" and prover.asked not in earlier))
 
-    monkeypatch.setattr(proof._TaskProver, "failures", moody)
-    monkeypatch.setattr(
-        Induction,
-        "_prove_in_workers",
-        lambda self, batches, *_: {
-            number: proof._count_proved(self._setup, each) for number, each in enumerate(batches)
-        },
-    )
+    def prove_batches_here(setup, batches, *_):
+        return {number: tasks._count_proved(setup, batch) for number, batch in enumerate(batches)}
+
+    monkeypatch.setattr(tasks.TaskProver, "failures", moody)
+    monkeypatch.setattr(tasks, "_prove_in_workers", prove_batches_here)
     text = X + SAFE + "".join(f"action a{n}: size == {5 + n} -> s.y = True\n" for n in range(8))
     assert any(induction_of(text).failures(SILENT, workers=workers)) != is_proved
 
 
 @pytest.mark.slow
 def test_workers_complete_a_proof(monkeypatch):
-    monkeypatch.setattr(proof._TaskProver, "failures", lambda *_: pytest.fail("a step was left to this process"))
+    monkeypatch.setattr(tasks.TaskProver, "failures", lambda *_: pytest.fail("a step was left to this process"))
     assert certified(NODES + ENTER + NONE_INSIDE, workers=2).is_proved
 
 

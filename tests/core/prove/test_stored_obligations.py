@@ -5,7 +5,7 @@ from sized_protocols import staged
 
 from tidegauge.checker.base.cache import NO_CACHE, Cache
 from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.core.prove.all_sizes import proof, stored
+from tidegauge.checker.core.prove.all_sizes import proof, stored, tasks
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker.core.prove.all_sizes.system import System
@@ -25,8 +25,8 @@ def failures(text, cache, symmetry=True, **context):
 
 @pytest.fixture
 def asked(monkeypatch):
-    steps, ask = [], proof._TaskProver.failures
-    monkeypatch.setattr(proof._TaskProver, "failures", lambda self, task: steps.append(task.step) or ask(self, task))
+    steps, ask = [], tasks.TaskProver.failures
+    monkeypatch.setattr(tasks.TaskProver, "failures", lambda self, task: steps.append(task.step) or ask(self, task))
     return steps
 
 
@@ -97,9 +97,9 @@ def test_a_new_variable_spares_the_steps_that_do_not_use_it(tmp_path, asked):
 def test_a_step_that_needs_the_skipped_questions_is_still_proved(tmp_path, monkeypatch):
     def moody(prover, task):
         prover.asked = getattr(prover, "asked", 0) + 1
-        return iter([proof.Failure("Safe", task.step)] * (task.step == "rest()" and prover.asked != 3))
+        return iter([tasks.Failure("Safe", task.step)] * (task.step == "rest()" and prover.asked != 3))
 
-    monkeypatch.setattr(proof._TaskProver, "failures", moody)
+    monkeypatch.setattr(tasks.TaskProver, "failures", moody)
     assert failures(TWO, Cache(tmp_path)) == failures(TWO.replace("5", "6"), Cache(tmp_path)) == []
 
 

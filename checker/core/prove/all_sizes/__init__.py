@@ -5,7 +5,8 @@ In reading order:
 - `lowering` translates the model to `formulas`, and its containers to `trees` of formulas. `system` assembles a
   transition system from them.
 - `finite` and `audit` check at concrete bounds that these formulas mean the same as the model that a search explores.
-- `proof` runs the induction, for one step of each class that `symmetry` finds. `attempt` chooses the lemmas.
+- `proof` runs the induction, for one step of each class that `symmetry` finds. `attempt` chooses the lemmas, and
+  `tasks` shares the steps among workers.
 - `goals` proves what one step must preserve. It first replays the instantiations that were `recorded` for a similar
   protocol, and otherwise lets a SAT solver pick the premises of each goal at small bounds.
 - `solver` gives z3 the quantifier `instances` that rule out its models, until z3 answers `unsat`.

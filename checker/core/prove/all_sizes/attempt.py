@@ -24,9 +24,10 @@ from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.core.prove.all_sizes.audit import LargerBoundsAudit
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.formulas import Formula
-from tidegauge.checker.core.prove.all_sizes.proof import Failure, Induction, ProofGuidance
+from tidegauge.checker.core.prove.all_sizes.proof import Induction, ProofGuidance
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker.core.prove.all_sizes.system import System
+from tidegauge.checker.core.prove.all_sizes.tasks import Failure
 from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.erasure import align_history_steps
 from tidegauge.checker.core.prove.induction import IN_DOMAINS, InductionCertificate

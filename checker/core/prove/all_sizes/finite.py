@@ -22,7 +22,7 @@ order, and a literal `at_least(v)` for each.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import reduce
 from itertools import chain, groupby, product
 from typing import Any
@@ -45,7 +45,9 @@ from tidegauge.model.language.protocol import Cell, Protocol
 from tidegauge.model.language.protocol import Step as BoundedStep
 
 
-def find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
+def find_leaf(
+    state: Tree, cell: Cell, get_placeholder: Callable[[Tree], Formula] = key_placeholder
+) -> tuple[Formula, dict[Formula, int], Formula]:
     """Find a cell of the bounded encoding in a symbolic state.
 
     Return the leaf's formula, the index for each placeholder in it, and the condition that every sequence on the path
@@ -61,11 +63,11 @@ def find_leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], For
         elif isinstance(part, domains.Slot):
             is_used = f.and_(is_used, f.less(f.constant(part.index), state[LENGTH]))
             state = state[HOLE]
-            indices[key_placeholder(state)] = part.index
+            indices[get_placeholder(state)] = part.index
         elif HOLE in state:
             # The part is a key of a map or set whose keys range up to a bound. Fixed keys, below, have an entry each.
             state = state[HOLE]
-            indices[key_placeholder(state)] = part.code
+            indices[get_placeholder(state)] = part.code
         else:
             state = state[Key(part.domain.sort, part.code)]
     return state, indices, is_used
@@ -367,8 +369,15 @@ class EncodingPair(CircuitEncoder):
 
     def _encode_cells(self, state: Tree) -> Iterator[c.Integer]:
         """Yield the value that a symbolic state gives each cell. An unused slot of a sequence has the lowest value."""
+        placeholders: dict[int, Formula] = {}  # by the id of a part of `state`, which many cells share
+
+        def get_placeholder(part: Tree) -> Formula:
+            if id(part) not in placeholders:
+                placeholders[id(part)] = key_placeholder(part)
+            return placeholders[id(part)]
+
         for cell in self.protocol.cells:
-            leaf, indices, is_used = find_leaf(state, cell)
+            leaf, indices, is_used = find_leaf(state, cell, get_placeholder)
             value = self(f.if_else(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)
             yield c.zero_or_one(value) if leaf.sort == BOOL else value
 

@@ -6,7 +6,7 @@ such a constant, a Skolem constant.) To refute that question, z3 needs the right
 about both logs before the step. It also needs each "for all" spelled out at the right index (an instance), here at k.
 The work is in choosing few enough of both.
 
-`proof.py` makes a `GoalProver` for each step. `prove_claim` splits a claim into its conjuncts, and tries these on each,
+`tasks.py` makes a `GoalProver` for each step. `prove_claim` splits a claim into its conjuncts, and tries these on each,
 the cheapest first:
 
     1. the premises and instances stored from the proof of a similar protocol (`_prove_from_record`);
@@ -125,7 +125,7 @@ def _make_cluster_encoder(setup: ProofSetup, replicas: int, is_tiny: bool = Fals
 class GoalProver(ExitStack):
     """Proves consequences of some claims and a step's guard. Use it in a `with` block, which frees its SAT solvers."""
 
-    #: `ParameterizedGoalProver` sets this if it finds the latest goal false, so that `proof.py` does not try again.
+    #: `ParameterizedGoalProver` sets this if it finds the latest goal false, so that `tasks.py` does not try again.
     is_refuted = False
 
     def __init__(self, shared: SharedProofState, claims: Mapping[str, Formula], step_context: StepContext) -> None:

@@ -58,7 +58,11 @@ class AllSizesInheritance(Inheritance[Formula]):
         system = self._system
         if system.is_parameterized:  # a `StateReader` cannot read such claims
             return {}
-        with_arguments = map_leaves(lambda old, new: new if self.has_arguments(old) else old, system.before, step.after)
+
+        def update_new_variable(old: Formula, new: Formula) -> Formula:
+            return new if self.has_arguments(old) else old
+
+        with_arguments = map_leaves(update_new_variable, system.before, step.after)
         readers = StateReader(step.after), StateReader(with_arguments)
 
         def connect(node: Formula, operands: list[Formula]) -> Formula:

@@ -6,17 +6,8 @@ if all claims and the step's guard hold in a state, the claim holds after the st
 a missing key, and keeps each value in its declared range.
 
 `attempt.py` makes an `Induction` and calls `failures`. If there are none, the claims hold in every reachable state.
-That method skips cached steps, states a `_Task` for each other step, and cuts the tasks into batches for workers.
-`goals.py` talks to z3. The other public methods answer follow-up questions, such as what the claims imply.
-
-Whether z3 succeeds can depend on the questions that it was asked before, but the result must not depend on the number
-of workers. Say that there are eight tasks in batches of two. Task 5 counts as proved if either of these proves it:
-
-- the main prover, after it was asked tasks 0 to 4;
-- a new prover for the batch, after task 4, with one retry of task 5 alone.
-
-A single process tries them in that order, and workers try the batches first. Each attempt sees the same earlier
-questions either way.
+That method skips cached steps, and states a `Task` for each other step, which `tasks.py` proves. The other public
+methods answer follow-up questions, such as what the claims imply.
 
 The `system` is the protocol as formulas about an arbitrary state `before`. `system.formula_of(claim)` is the claim in
 that state, and `system.formula_of(claim, Lowering(step.after))` is the claim after a step. `step.cases()` puts unknown
@@ -26,49 +17,28 @@ equal.
 
 from __future__ import annotations
 
-import pickle
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from functools import cache, partial
-from math import ceil
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
 from typing import Any, Final, NamedTuple
 
-from tidegauge.checker.base.limits import Lookout, limited, resident_memory, room_for_depth
 from tidegauge.checker.base.observer import Observer
-from tidegauge.checker.base.processes import WorkResult, processes_for, side_by_side
-from tidegauge.checker.base.stopping import Stopping
 from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.formulas import Formula
-from tidegauge.checker.core.prove.all_sizes.goals import GoalProver, ProofSetup, SharedProofState, StepContext
+from tidegauge.checker.core.prove.all_sizes.goals import ProofSetup, StepContext
 from tidegauge.checker.core.prove.all_sizes.inherited_steps import AllSizesInheritance, find_variables
 from tidegauge.checker.core.prove.all_sizes.lowering import Lowering
-from tidegauge.checker.core.prove.all_sizes.parameterized_goals import ParameterizedGoalProver
 from tidegauge.checker.core.prove.all_sizes.recorded import CONSEQUENCES, Records
-from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
+from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker.core.prove.all_sizes.system import Step, System
+from tidegauge.checker.core.prove.all_sizes.tasks import Failure, Task, TaskProver, find_failures
 from tidegauge.checker.core.prove.all_sizes.trees import Tree
 from tidegauge.checker.core.prove.induction import IN_DOMAINS
 from tidegauge.checker.core.prove.inheritance import choose_theorems
 from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.symbolic import Predicate
-
-#: The number of batches. It is the same for any number of workers, so that the result is too.
-_BATCH_COUNT: Final = 4
-
-
-@dataclass(frozen=True, slots=True)
-class Failure:
-    """A claim, or `IN_DOMAINS`, that a step is not shown to preserve.
-
-    It `is_certain` if SAT has shown that no other attempt could succeed.
-    """
-
-    name: str
-    step: str
-    is_certain: bool = field(default=False, compare=False)
-    is_over_budget: bool = field(default=False, compare=False)
 
 
 class ProofGuidance(NamedTuple):
@@ -83,89 +53,6 @@ class ProofGuidance(NamedTuple):
 
 
 _NO_GUIDANCE: Final = ProofGuidance()
-
-
-class _Task(NamedTuple):
-    """What must be proved of one step, which may be a step that makes an initial state.
-
-    `is_safe` says that the step has no model error, such as a read of a missing key. The `inherited_claims` need no
-    proof. If a claim has one of the `stronger_goals`, that is tried first.
-    """
-
-    step: str
-    is_initial: bool
-    is_safe: Formula
-    step_context: StepContext
-    claims_after: Sequence[tuple[str, Formula]]
-    inherited_claims: Sequence[tuple[str, Formula]] = ()
-    stronger_goals: Mapping[str, Formula] = {}
-
-
-def _can_pickle(cells: object) -> bool:
-    """Whether the cells can be sent to a worker, which cannot import a user's own class of domain."""
-    try:
-        pickle.dumps(cells)
-    except (pickle.PicklingError, AttributeError, TypeError):
-        return False
-    return True
-
-
-class _TaskProver(SharedProofState):
-    """Proves one task after another, with the same z3 context."""
-
-    def make_goal_prover(self, claims: Mapping[str, Formula], step_context: StepContext) -> GoalProver:
-        # `limits` is set only if the number of replicas is unknown.
-        if self.setup.limits is None:
-            return GoalProver(self, claims, step_context)
-        return ParameterizedGoalProver(self, claims, step_context)
-
-    def failures(self, task: _Task) -> Iterator[Failure]:
-        """Yield each claim that the task's step is not shown to preserve."""
-        hypothesis = {} if task.is_initial else self.claims
-        # Each task gets the whole budget.
-        self.context.work_spent = 0
-        if task.is_safe is not f.TRUE:
-            # A model error can occur in the guard itself, so the guard is not assumed here.
-            with self.make_goal_prover(
-                hypothesis, task.step_context._replace(condition=f.TRUE, hints=())
-            ) as goal_prover:
-                if not goal_prover.prove_claim(task.is_safe, IN_DOMAINS):
-                    yield Failure(IN_DOMAINS, task.step, is_over_budget=self.context.is_over_budget)
-        with self.make_goal_prover(hypothesis, task.step_context) as goal_prover:
-            # Hints are small facts about the step, which may serve as premises once they are proved.
-            goal_prover.prove_recorded_hints()
-            for name, claim in task.claims_after:
-                if name in task.stronger_goals and goal_prover.prove_claim(task.stronger_goals[name], name):
-                    continue
-                if not goal_prover.prove_claim(claim, name):
-                    yield Failure(name, task.step, goal_prover.is_refuted, self.context.is_over_budget)
-                elif name == IN_DOMAINS:  # a theorem says nothing of a state outside the domains
-                    for inherited_name, inherited_claim in task.inherited_claims:
-                        goal_prover.accept_claim(inherited_claim, inherited_name)
-
-
-def _count_proved(setup: ProofSetup, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
-    """Prove a batch with a new prover, and return how many of its tasks are proved before the first that fails.
-
-    A task that fails after other tasks, or with recorded instantiations, is tried again alone and without the records.
-    That is not done if the task has used up its budget.
-    """
-    prover = _TaskProver(setup, SolverContext(setup.seed, on_refuted, setup.budget))
-    for proved_count, task in enumerate(batch):
-        if any(prover.failures(task)):
-            # The first task of a batch, if it has no records, has just been tried alone already.
-            had_prior_context = proved_count > 0 or task.step_context.records is not None
-            retry_may_help = had_prior_context and not prover.context.is_over_budget
-            isolated_task = task._replace(step_context=task.step_context._replace(records=None))
-            if not (retry_may_help and _count_proved(setup, [isolated_task], on_refuted)):
-                return proved_count
-    return len(batch)
-
-
-def _count_proved_in_worker(setup: ProofSetup, batch: Sequence[_Task], most_memory: int | None) -> int:
-    # A worker must set up for itself z3's options, a deep stack, and the watch on its memory and on requests to stop.
-    with solver_tuning(), room_for_depth(), limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
-        return _count_proved(setup, batch)
 
 
 def _paths_read(claim: Formula) -> set[tuple[Any, ...]]:
@@ -221,7 +108,7 @@ class Induction:
             limits=system.limits if system.is_parameterized else None,
             budget=context.budget,
         )
-        self._prover = _TaskProver(self._setup, context)
+        self._prover = TaskProver(self._setup, context)
         self._inheritance = None
         # An export must have the whole proof, and without a cache everything is proved from the start.
         if system.proof_cache.is_in_use and not self._on_refuted:
@@ -371,17 +258,19 @@ class Induction:
             step for step in steps if self._on_refuted or not proof_cache.is_proved_from(keys[step], domain_digests)
         ]
 
-        find_failures = partial(self._find_failures, initial_steps=initial_steps, observer=observer, workers=workers)
+        def prove_steps(prover: TaskProver, open_steps: Sequence[Step]) -> Iterator[Failure]:
+            tasks = [self._make_task(step, step in initial_steps) for step in open_steps]
+            return find_failures(prover, tasks, observer, workers)
+
         # Skipping cached steps changes what z3 was asked before, and so might cause a failure. The other steps are
         # therefore tried on a separate prover. If any fails, the main prover starts over as if there were no cache.
         must_prove_every_step = uncached_steps == steps
         if uncached_steps and not must_prove_every_step:
-            must_prove_every_step = any(
-                find_failures(_TaskProver(setup, SolverContext(setup.seed, budget=setup.budget)), uncached_steps)
-            )
+            separate_prover = TaskProver(setup, SolverContext(setup.seed, budget=setup.budget))
+            must_prove_every_step = any(prove_steps(separate_prover, uncached_steps))
         failure = None
         if must_prove_every_step:
-            for failure in find_failures(self._prover, steps):
+            for failure in prove_steps(self._prover, steps):
                 yield failure
         if failure is None:  # nothing was yielded, so every step is proved
             for step in uncached_steps:
@@ -405,45 +294,7 @@ class Induction:
         old_values = [system.unknown_at[path] for path in changes]
         return [step.guard, step.is_safe, changes, old_values, domain_goals]
 
-    def _find_failures(
-        self,
-        prover: _TaskProver,
-        steps: Sequence[Step],
-        initial_steps: Sequence[Step],
-        observer: Observer,
-        workers: int,
-    ) -> Iterator[Failure]:
-        """Yield the failures of the steps that neither `prover` nor a new prover for their batch can prove."""
-        tasks = [self._make_task(step, step in initial_steps) for step in steps]
-        batch_size = ceil(len(steps) / _BATCH_COUNT)
-        batches = [tasks[index : index + batch_size] for index in range(0, len(tasks), batch_size)]
-        _, cells, _ = self._setup.small_model
-        can_use_workers = not self._on_refuted and _can_pickle(cells)
-        # A proof that only replays records is done before workers would have started.
-        is_recorded = all(task.step_context.records is not None for task in tasks)
-        proved_counts = {}  # for each batch that has been tried, how many of its tasks are proved
-        if can_use_workers and not is_recorded and processes_for(len(batches), workers) > 1:
-            proved_counts = self._prove_in_workers(batches, observer, workers)
-        # A batch stops at its first failure, so its tasks from that position on are unproved. Without workers, all are.
-        unproved_indices = [
-            index for index in range(len(tasks)) if index % batch_size >= proved_counts.get(index // batch_size, 0)
-        ]
-        # `prover` repeats the earlier tasks that workers have proved, to get the same questions as without workers.
-        tasks_to_ask = tasks[: max(unproved_indices, default=-1) + 1]
-        for index, task in enumerate(tasks_to_ask):
-            observer.done(index, len(tasks), "parts")
-            if observer.interrupted():
-                raise KeyboardInterrupt
-            batch_number, position = divmod(index, batch_size)
-            for failure in prover.failures(task):
-                # Before reporting a failure, try its batch, unless that was done or the claim is known to fail.
-                if batch_number not in proved_counts and not failure.is_certain:
-                    proved_counts[batch_number] = _count_proved(self._setup, batches[batch_number], self._on_refuted)
-                if position < proved_counts.get(batch_number, 0):  # its batch has proved it
-                    break
-                yield failure
-
-    def _make_task(self, step: Step, is_initial: bool) -> _Task:
+    def _make_task(self, step: Step, is_initial: bool) -> Task:
         """State what must hold after the step. A claim that reads nothing which the step changes needs no proof."""
         system = self._system
         after = Lowering(step.after)
@@ -471,7 +322,7 @@ class Induction:
             has_history=self._guidance.has_history,
         )
         inherited_claims = state_after(inherited_names) if needs_premises else ()
-        return _Task(str(step), is_initial, step.is_safe, step_context, goals, inherited_claims, stronger_goals)
+        return Task(str(step), is_initial, step.is_safe, step_context, goals, inherited_claims, stronger_goals)
 
     def _apply_theorems(self, step: Step, names: Collection[str]) -> tuple[list[str], dict[str, Formula]]:
         """Return those of these claims that the step is known to preserve, and easier goals for some others."""
@@ -482,29 +333,5 @@ class Induction:
         inherited_names = [name for name in names if inheritance.is_inherited(self._claims[name], transition)]
         open_claims = {name: self._claims[name] for name in names if name not in inherited_names}
         goals = inheritance.state_stronger_goals(open_claims, step, transition)
-        return [*inherited_names, *(name for name, goal in goals.items() if goal is self._claims[name])], goals
-
-    def _prove_in_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
-        """Run `_count_proved` for each batch in a worker, and return the results by the batches' numbers.
-
-        A batch has none if its worker died, exceeded its share of memory, or was stopped because another batch failed.
-        """
-        proved_counts: dict[int, int] = {}
-        # `Lookout.current` has the limits of this check. The workers share the memory that this process has left.
-        limit = Lookout.current.most_memory if Lookout.current else None
-        memory_share = None if limit is None else (limit - resident_memory()) // min(workers, len(batches))
-
-        def record_result(number: int, result: WorkResult) -> None:
-            if result.value is not None:
-                proved_counts[number] = result.value
-            observer.done(len(proved_counts), len(batches), "parts")
-
-        def should_stop() -> bool:
-            return observer.interrupted() or any(
-                count < len(batches[number]) for number, count in proved_counts.items()
-            )
-
-        worker_arguments = [(self._setup, batch, memory_share) for batch in batches]
-        with room_for_depth():  # pickling recurses through formulas
-            side_by_side(_count_proved_in_worker, worker_arguments, should_stop, record_result, limit=workers)
-        return proved_counts
+        inherited_names += [name for name, goal in goals.items() if goal is self._claims[name]]
+        return inherited_names, goals
