@@ -24,7 +24,7 @@ from pathlib import Path
 
 import psutil
 
-from tidegauge.checker.cli import WORTH_COLLECTING
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.study.operations.conform import against_model, fuzzing, run_files
 from tidegauge.checker.study.operations.conform.comparison import Ask

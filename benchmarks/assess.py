@@ -59,7 +59,7 @@ def measure(words: Sequence[str]) -> None:
     """Run the command in this process, then print both pairs of figures."""
     import gc
 
-    from tidegauge.checker.cli import WORTH_COLLECTING
+    from tidegauge.checker.base.garbage import WORTH_COLLECTING
 
     gc.set_threshold(WORTH_COLLECTING)
     from tidegauge.checker.cli.application import run

@@ -27,7 +27,7 @@ ROOT = Path(__file__).resolve().parent.parent
 BROKERS, BATCHES, PER_TOPIC, RUNS = range(1, 7), 10, 10, 3
 RUN = """
 import gc, re, sys, time
-from tidegauge.checker.cli import WORTH_COLLECTING
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 gc.set_threshold(WORTH_COLLECTING)
 from tidegauge.checker.cli.application import run
 code = run(["disk", sys.argv[1]])

@@ -15,8 +15,8 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.core.prove.induction import InductionCertificate
 from tidegauge.checker.core.prove.rounds import certificates, extend_with_learned_lemmas
 from tidegauge.checker.heuristics.learn.batch_circuit import BatchCircuit

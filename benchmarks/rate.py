@@ -105,7 +105,7 @@ def measure(words: Sequence[str]) -> None:
     """Run a command, then print its CPU seconds, its peak MiB, and the CPU seconds of its last search."""
     import gc
 
-    from tidegauge.checker.cli import WORTH_COLLECTING
+    from tidegauge.checker.base.garbage import WORTH_COLLECTING
 
     gc.set_threshold(WORTH_COLLECTING)
     from tidegauge.checker.base.observer import Clock

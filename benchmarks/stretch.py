@@ -18,10 +18,10 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.verdict import Verdict
-from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.commands.suite.stretch import Stretch, list_raised_bounds
 from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome

@@ -22,7 +22,7 @@ from loopback import pytest_runtest_setup  # noqa: F401  # a hook
 from source_tree import ROOT
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE, user_cache
-from tidegauge.checker.cli import WORTH_COLLECTING
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 from tidegauge.checker.kafka.machine.comparison import pair
 from tidegauge.model.language.plain import files as plain_files
 from tidegauge.model.study.staging import build

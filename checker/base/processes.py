@@ -21,6 +21,7 @@ from multiprocessing.connection import Connection, wait
 from typing import Any, Final
 
 from tidegauge.checker.base.cgroup import limited_groups, usable_cores
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 from tidegauge.checker.base.notes import TO_PARENT, Note
 from tidegauge.checker.base.stopping import Stopping
 from tidegauge.model.internal.seen import READ, files_read, snapshot, warned_lines
@@ -225,7 +226,7 @@ def _serve_watched_check(*arguments: Any) -> None:
 
 def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any], warned: set[Any]) -> None:
     """Run tasks in the worker until the parent hangs up. Each arrives as the files' snapshot, then the arguments."""
-    gc.set_threshold(500_000)  # as `cli.main` does
+    gc.set_threshold(WORTH_COLLECTING)
     Stopping.begin(stop, parent)
     TO_PARENT.append(connection)
     warned_lines.update(warned)

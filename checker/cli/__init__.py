@@ -8,9 +8,7 @@ import os
 import sys
 from typing import Final, NoReturn
 
-#: Allocations between garbage collections. Python's default is 700, and a command that stages, proves and compiles
-#: creates millions of long-lived objects: collection would take a twentieth of its time.
-WORTH_COLLECTING: Final = 500_000
+from tidegauge.checker.base.garbage import WORTH_COLLECTING
 
 #: `ExitCode.INCONCLUSIVE`, which may not be loaded yet.
 INTERRUPTED: Final = 3

@@ -11,6 +11,7 @@ from contextlib import ExitStack
 from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.cache import IN_USE
+from tidegauge.checker.base.garbage import collect_rarely
 from tidegauge.checker.base.notes import tell_plan
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
 
 
+@collect_rarely()
 @snapshot()
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Check a spec, and return an outcome that a report can print without further solving. Raises as `run.check` does.

@@ -7,6 +7,7 @@ files is read only once.
 
 from __future__ import annotations
 
+from tidegauge.checker.base.garbage import collect_rarely
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.core.result.certify.result import Certification
 from tidegauge.checker.decide.proofs.claims import certify_within_bounds
@@ -15,6 +16,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.model.internal.seen import snapshot
 
 
+@collect_rarely()
 @snapshot()
 def certify(
     spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT, diagnose: bool = True
