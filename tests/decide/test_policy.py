@@ -11,11 +11,13 @@ from source_tree import ROOT
 from whole_documents import list_report
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.commands.suite.cache_keys import cheap_key
 from tidegauge.checker.core.prove.induction import prove_inductive
 from tidegauge.checker.decide.checks.constants import find_largest_constant
 from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.kafka.bounds_table import LIVENESS
 from tidegauge.checker.kafka.machine.policies import convert_to_machine
+from tidegauge.checker.kafka.machine.policy_specs import build_policy_spec
 from tidegauge.checker.kafka.policy import POLICIES
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
@@ -121,6 +123,26 @@ def test_a_stated_cluster_keeps_recovery_and_all_sizes():
     code, found = checked("kip-279", "--replicas=2")
     assert (code, found["Recoverability"]["scope"]["replicas"]) == (0, 2)
     assert found["Durability"]["scope"]["records"] == "unbounded"
+
+
+@pytest.mark.required
+@pytest.mark.parametrize("build_spec", [build_policy_spec, load_policy_spec])
+def test_an_edit_of_the_policy_changes_the_key_of_its_result(build_spec):
+    keys = set()
+    for name in ("rewritten.py", "at_most_two.py"):
+        shutil.copy(name, "edited.py")
+        keys.add(cheap_key(build_spec("edited.py"), ""))
+    assert len(keys) == 2
+
+
+@pytest.mark.required
+def test_an_edit_of_the_policy_is_staged_again():
+    hashes = set()
+    for name in ("rewritten.py", "at_most_two.py"):
+        shutil.copy(name, "edited.py")
+        spec = build_policy_spec("edited.py").changed({"replicas": 2, "log_size": 3, "epochs": 2})
+        hashes.add(spec.full_protocol().content_hash)
+    assert len(hashes) == 2
 
 
 @pytest.mark.slow

@@ -30,12 +30,16 @@ class Layout(NamedTuple):
 def read_layout(spec: Spec) -> Layout | None:
     """Return None unless the spec is a machine's, with no other code, and reports can tell its files apart."""
     source = spec.protocol_source
-    names = {SourceLocation(str(path), 0).portable_file for path in spec.code}
-    if not (isinstance(source, UserSource) and source._is_machine and len(names) == len(source.code) == len(spec.code)):
+    if not (isinstance(source, UserSource) and source._is_machine):
+        return None
+    trees = source._syntax_of_files()
+    names = {SourceLocation(str(path), 0).portable_file for path in trees}
+    # The trees stand for the user's code in a key, so they must be all of it. They lack a truncation policy's file.
+    if trees.keys() != {*spec.code} or len(names) < len(trees):
         return None
     syntax: list[str] = []
     lines: list[SourceLocation] = []
-    for path, tree in source._syntax_of_files().items():
+    for path, tree in trees.items():
         numbers = [getattr(node, end, 0) for node in ast.walk(tree) for end in ("lineno", "end_lineno")]
         ranks = {number: rank for rank, number in enumerate(sorted({*numbers}))}
         syntax += (ast.dump(tree), repr([*map(ranks.get, numbers)]))
