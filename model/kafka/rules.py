@@ -1,7 +1,7 @@
 """The built-in rules of the full model, for a custom rule or a mechanism to call, with their types and conditions.
 
 A rule makes one decision, such as whom to elect. `tidegauge new NAME --rule FEATURE` writes a file that imports from
-here. See model/study/docs/mechanisms.md.
+here. See docs/study/mechanisms.md.
 """
 
 from tidegauge.model.kafka.conditions import follows, is_active, is_enough, is_true_leader, presumes_leadership

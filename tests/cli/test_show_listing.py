@@ -241,7 +241,7 @@ def test_an_invariant_of_the_proved_model_opens_with_its_statement_and_calls_its
     source = {ast.parse(each).body[0].name: each for _, each in of_proved_model(name)}
     assert next(iter(source)) == name.lower()
     statement = ast.get_docstring(ast.parse(source[name.lower()]).body[0])
-    manual = (ROOT / "model/study/docs/kafka-model.md").read_text(encoding="utf-8")
+    manual = (ROOT / "docs/study/kafka-model.md").read_text(encoding="utf-8")
     assert f"`{name}`: {re.split('[,.]', statement)[0].lower()}" in manual
     assert re.search(rf"[ (]{term}\(state", source[name.lower()])
     assert "state.deleted_records" in "".join(source.values())

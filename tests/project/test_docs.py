@@ -53,7 +53,6 @@ def test_the_toy_checker_prints_a_counterexample(toy_checker: ModuleType) -> Non
 
 def test_the_manual_and_the_starter_projects_import_the_model_from_its_public_modules():
     files = [ROOT / "README.md", *ROOT.glob("docs/**/*.md"), *ROOT.glob("checker/commands/new/skeleton/*.txt")]
-    files += ROOT.glob("model/study/docs/*.md")
     text = "".join(each.read_text(encoding="utf-8") for each in files)
     imported = re.findall(r"(?:from|import) `?tidegauge\.model\.([\w.]+)", text)
     assert set(imported) == {"kafka", "kafka.rules", "kafka.argument", "language", "plain"}

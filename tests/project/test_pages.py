@@ -23,7 +23,8 @@ from tidegauge.model.language.protocol import Presentation
 from tidegauge.model.study.protocol import assemble
 
 DOCS: Final = ROOT / "docs"
-CITED_PAGE: Final = re.compile(rb"(?<![\w/])(?:model/kafka/)?docs/[\w./-]+\.(?:md|json|svg)(?:#[\w-]+)?")
+STUDY_INDEX: Final = DOCS / "study/README.md"
+CITED_PAGE: Final = re.compile(rb"(?<![\w/])docs/[\w./-]+\.(?:md|json|svg)(?:#[\w-]+)?")
 RUN: Final = ("reference",)
 PAGES: Final = sorted(
     path
@@ -35,6 +36,7 @@ PAGES: Final = sorted(
         "model/**/*.md",
         "checker/**/*.md",
         "tests/data/README.md",
+        "tests/study/README.md",
     )
     for path in ROOT.glob(pattern)
 )
@@ -66,25 +68,20 @@ def test_generated_tables_are_current(name: str) -> None:
 
 @pytest.mark.slow
 def test_the_pictures_of_counterexamples_are_current() -> None:
-    folder = ROOT / "counterexamples"
-    files = {path: path.read_text(encoding="utf-8") for path in folder.glob("pictures/*")}
-    assert files == doc_tables.pictures(), "run make docs"
-    assert set(files) <= {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
+    for page in doc_tables.PICTURED:
+        files = {path: path.read_text(encoding="utf-8") for path in (ROOT / page).parent.glob("pictures/*")}
+        assert files == doc_tables.pictures(page), "run make docs"
+        assert set(files) <= list_linked_files(ROOT / page)
 
 
-def test_the_readme_or_the_index_about_kafka_links_to_every_page_of_the_manual() -> None:
-    linked = {
-        index.parent / target.partition("#")[0]
-        for index in (ROOT / "README.md", DOCS / "kafka.md")
-        for target in links(index.read_text(encoding="utf-8"))
-    }
-    assert set(DOCS.rglob("*.md")) <= linked
+def list_linked_files(page: Path) -> set[Path]:
+    targets = (target.partition("#")[0] for target in links(page.read_text(encoding="utf-8")))
+    return {(page.parent / target).resolve() for target in targets if target and ":" not in target}
 
 
-def test_the_readme_of_the_full_model_links_to_each_of_its_pages() -> None:
-    folder = ROOT / "model/study"
-    linked = {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
-    assert set(folder.glob("docs/*.md")) <= linked
+def test_the_first_page_of_each_manual_links_to_all_its_pages() -> None:
+    assert set(DOCS.glob("*.md")) <= list_linked_files(ROOT / "README.md")
+    assert set(DOCS.glob("study/**/*.md")) - {STUDY_INDEX} <= list_linked_files(STUDY_INDEX)
 
 
 # Links

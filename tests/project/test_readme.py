@@ -23,9 +23,7 @@ from tidegauge.checker.base.shipped_files import counterexamples_folder
 from tidegauge.checker.cli.application import application
 
 PAGES: Final = sorted(
-    path
-    for pattern in ("*.md", "docs/**/*.md", "model/study/docs/*.md", "specs/**/*.md", "counterexamples/*.md")
-    for path in ROOT.glob(pattern)
+    path for pattern in ("*.md", "docs/**/*.md", "specs/**/*.md", "counterexamples/*.md") for path in ROOT.glob(pattern)
 )
 WIDTH: Final = 100
 
@@ -50,7 +48,7 @@ FIRST: Final = (ROOT / "README.md", ROOT / "docs/getting-started.md")
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(path, id=path.stem)
+        pytest.param(path, id=path.parent.name if path.stem == "README" else path.stem)
         for path in PAGES
         if STEP.search(path.read_text(encoding="utf-8")) and path not in FIRST
     ],

@@ -62,7 +62,7 @@ def test_the_schema_finds_what_loading_refuses(mistake: str) -> None:
 
 def test_the_format_in_the_manual_loads() -> None:
     readme = (ROOT / "docs" / "reference.md").read_text(encoding="utf-8")
-    full_model = (ROOT / "model/study/docs/specs.md").read_text(encoding="utf-8")
+    full_model = (ROOT / "docs/study/specs.md").read_text(encoding="utf-8")
     blocks = re.findall(r"```toml\n(.*?)```", readme + full_model, re.DOTALL)
     example, initial = (block for block in blocks if not block.startswith("[scenarios."))
     spec = load_spec(written(example))

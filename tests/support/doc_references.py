@@ -34,18 +34,18 @@ MODULES: Final = (
 )
 PAGE_MODULES: Final = {
     "docs/names.md": ("tidegauge.model.plain", "tidegauge.model.kafka.argument"),
-    "model/study/docs/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
+    "docs/study/names.md": ("tidegauge.model.language", "tidegauge.model.kafka"),
 }
 #: Public names that get no entry, after the sentence that sends the reader elsewhere. Links start at `ROOT`.
 WITHOUT_ENTRY: Final = {
     "[The language](/docs/language.md#types) describes": "Enum BoundedList FullDict Individual NotNone",
     "[Editing the state machine](/docs/machine.md#a-client-or-a-store) describes": "Actor Time",
-    "[Domains without types](/model/study/docs/domains.md) describes": """
+    "[Domains without types](/docs/study/domains.md) describes": """
         Bool Dict Map Option Record record Scalarset Sequence Set""",
     "[Truncation policies](/docs/policies.md#the-three-functions) describes": "UNDEFINED",
-    "[Mechanisms](/model/study/docs/mechanisms.md) describes": """
+    "[Mechanisms](/docs/study/mechanisms.md) describes": """
         Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
-    "[The explicit dialect](/model/study/docs/explicit-dialect.md) describes": """
+    "[The explicit dialect](/docs/study/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
     "[The language](/docs/language.md#properties) describes": """
         always_reachable progress quiet situation terminal""",

@@ -20,12 +20,12 @@ from tidegauge.model.study.releases import RE_ELECTION, RELEASES
 PAGES = (
     "docs/commands.md",
     "docs/names.md",
-    "model/study/docs/names.md",
-    "model/study/docs/kafka-model.md",
-    "model/study/docs/features.md",
-    "docs/operating/losses.md",
-    "specs/README.md",
-    "counterexamples/losses.md",
+    "docs/study/names.md",
+    "docs/study/kafka-model.md",
+    "docs/study/features.md",
+    "docs/study/losses.md",
+    "docs/study/shipped-specs.md",
+    "docs/study/reproducing.md",
 )
 BLOCK = re.compile(r"(<!-- generated: (\w+) -->\n).*?(?=<!-- end -->)", re.DOTALL)
 
@@ -123,14 +123,18 @@ IN_KAFKA = {
     "future_log": "promoted",
     "elr_switch": "any",
 }
-#: The traces that counterexamples/README.md has a picture of.
-PICTURED = (
-    "strong-policy-kip-101-Durability",
-    "strong-policy-kip-101-Agreement",
-    "strong-policy-high-watermark-Durability",
-    "current-without-forgotten-expansion-Durability",
-    "strong-release-loses-Durability",
-)
+#: The traces that a page has a picture of, by that page.
+PICTURED = {
+    "counterexamples/README.md": (
+        "strong-policy-kip-101-Durability",
+        "strong-policy-kip-101-Agreement",
+        "strong-policy-high-watermark-Durability",
+    ),
+    "docs/study/reproducing.md": (
+        "current-without-forgotten-expansion-Durability",
+        "strong-release-loses-Durability",
+    ),
+}
 
 
 def table(headings, rows):
@@ -209,7 +213,7 @@ def known_bugs():
         rules = [f"{name}={rule}" for name, rule in written.items()]
         if set(rules) & set(MUTATIONS) and "KAFKA-" not in spec.source:
             continue
-        link = f"[{spec.name.removesuffix('-broken')}](study/{spec.name}.toml)"
+        link = f"[{spec.name.removesuffix('-broken')}](../../specs/study/{spec.name}.toml)"
         rows.append((spec.title, spec.source, link))
     return table(("Bug", "Source", "Spec"), rows)
 
@@ -240,22 +244,22 @@ OTHER_FAULTS = {
         `compacted-epoch` | divergence | a leader that fetched a compacted log | model | no
         Missed tombstone | a deleted key stays | a replica lags beyond `delete.retention.ms` | model | no
         `missed-truncation` | a consumer misses a loss | an unclean election | cluster | no""",
-    "../../model/study/docs/kafka-model.md#storage": """
+    "kafka-model.md#storage": """
         `trimmed-epoch-in-batch` | a stuck follower | a deletion and a diverged batch | model | none of its own
         Rebuilt follower | divergence | tiering, three replicas, min ISR 1 and a deposed leader | model | no
         Missed DeleteRecords | an unreadable offset | tiering, and a new leader that missed it | model | no""",
-    "../../model/study/docs/kafka-model.md#clients": """
+    "kafka-model.md#clients": """
         Stale validation | a new consumer rewinds | a deposed leader | model | no
         Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
-    "../full-model/kafka-proofs.md#hidden-records": """
+    "kafka-proofs.md#hidden-records": """
         Lowered min ISR | records stay hidden | a lower min ISR, a stopped broker and an idle leader | cluster | no
         Awaited follower | records stay hidden | a rejoining follower dies, and writes stop | cluster | no""",
-    "../full-model/kafka-proofs.md#no-leader": """
+    "kafka-proofs.md#no-leader": """
         Cleared candidates | no leader | min ISR or ELR is changed while offline | classes | in other patches
         Late disk report | no leader until a rebalance | the only ISR member reports a new disk last | classes | no""",
 }
 #: The releases of those that were examined on more than 4.3.1.
-EXAMINED = {"../full-model/kafka-proofs.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
+EXAMINED = {"kafka-proofs.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
 PARTLY_PATCHED = ("dropped-directory", "raised-min-isr", "abandoned-future-log", "unflushed-restart", "trimmed-epoch")
 
 
@@ -273,7 +277,7 @@ def losses():
 
 
 def loss(bug):
-    """The opening of one entry of docs/operating/losses.md."""
+    """The opening of one entry of docs/study/losses.md."""
     code = ", ".join(f"`{name}`" for name in bug.source.split(", "))
     return f"{bug.summary} ({code})." + (bug.mitigation and f" **Precaution:** {bug.mitigation}.") + "\n"
 
@@ -299,11 +303,11 @@ def reproduction(bug):
     return table(("", ""), rows)
 
 
-def pictures():
-    """The files that counterexamples/README.md shows, each with what it should contain."""
-    folder = ROOT / "counterexamples"
+def pictures(page):
+    """The files that a page shows, each with what it should contain."""
+    folder = (ROOT / page).parent
     export = ("--format", "svg", "-o", "-")
-    return {folder / f"pictures/{name}.svg": printed("export", name, *export) for name in PICTURED}
+    return {folder / f"pictures/{name}.svg": printed("export", name, *export) for name in PICTURED[page]}
 
 
 MAKERS = (
@@ -324,5 +328,8 @@ def regenerated(name):
 
 
 if __name__ == "__main__":
-    for path, content in ({ROOT / name: regenerated(name) for name in PAGES} | pictures()).items():
+    files = {ROOT / name: regenerated(name) for name in PAGES}
+    for page in PICTURED:
+        files |= pictures(page)
+    for path, content in files.items():
         path.write_text(content, encoding="utf-8")

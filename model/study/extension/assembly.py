@@ -13,7 +13,7 @@ Rules are injected by name: an action or invariant with the keyword-only paramet
 may be grouped in a dataclass (a bundle), and then have names such as `commitment.waits_for`.
 
 The builder only collects and validates these pieces. They are translated to formulas later. Actions then see only the
-dict `rules`, so it also carries the bounds, the features and the handlers. See model/study/docs/mechanisms.md.
+dict `rules`, so it also carries the bounds, the features and the handlers. See docs/study/mechanisms.md.
 """
 
 from __future__ import annotations

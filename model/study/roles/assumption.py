@@ -1,4 +1,4 @@
-"""The assumption of careful operation, which limits crashes and what operators do (model/study/docs/kafka-model.md).
+"""The assumption of careful operation, which limits crashes and what operators do (docs/study/kafka-model.md).
 
 A broker that stops uncleanly, as in a power loss, may lose records. It is in `state.recovering` until it has rejoined
 the in-sync replicas (ISR). Kafka cannot survive too many such stops, so a spec may assume the five `CLAUSES`, numbered

@@ -1,4 +1,4 @@
-"""Mechanisms written outside the package, with nothing but what model/study/docs/mechanisms.md describes."""
+"""Mechanisms written outside the package, with nothing but what docs/study/mechanisms.md describes."""
 
 import json
 import re

@@ -53,5 +53,5 @@ def test_a_bug_can_be_made_without_evidence():
 
 
 def test_the_manual_names_every_unmodelled_loss():
-    text = Path(ROOT, "docs/operating/losses.md").read_text(encoding="utf-8")
+    text = Path(ROOT, "docs/study/losses.md").read_text(encoding="utf-8")
     assert [bug.name for bug in CURRENT.unmodelled if bug.name not in text] == []

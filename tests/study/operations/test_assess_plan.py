@@ -135,7 +135,7 @@ def test_the_page_and_the_details_have_the_whole_plan(assessed, monkeypatch):
 
 
 def test_the_manual_has_the_precautions_and_log_lines_of_the_table():
-    page = (ROOT / "docs/operating/losses.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/study/losses.md").read_text(encoding="utf-8")
     assert all(bug.mitigation in page for bug in KAFKA.bugs)
     sample = page.partition("## Signs in the logs")[2].split("```")[1]
     assert re.search(".*".join(LOG_SIGNS), sample, re.DOTALL)

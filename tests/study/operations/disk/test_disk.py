@@ -150,7 +150,7 @@ def test_logs_that_diverge_at_an_acknowledged_offset() -> None:
 
 
 def test_every_judgement_is_explained() -> None:
-    page = (ROOT / "docs/operating/disk.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/study/disk.md").read_text(encoding="utf-8")
     assert not [kind.name for kind in KINDS if f"`{kind.name}`" not in page]
 
 

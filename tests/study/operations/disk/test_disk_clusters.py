@@ -1,4 +1,4 @@
-"""Whole clusters written by Kafka 3.9.2 and 4.3.1. tests/data/README.md says what a restart did to each."""
+"""Whole clusters written by Kafka 3.9.2 and 4.3.1. tests/study/README.md says what a restart did to each."""
 
 import json
 import shutil

@@ -1,4 +1,4 @@
-"""The fixes of `conform fixes` on real clusters. These tests repeat the results in docs/full-model/evidence.md."""
+"""The fixes of `conform fixes` on real clusters. These tests repeat the results in docs/study/evidence.md."""
 
 from __future__ import annotations
 

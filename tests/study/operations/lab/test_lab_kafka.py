@@ -1,4 +1,4 @@
-"""`tidegauge lab` on real clusters. These tests repeat the results in docs/full-model/evidence.md."""
+"""`tidegauge lab` on real clusters. These tests repeat the results in docs/study/evidence.md."""
 
 from __future__ import annotations
 

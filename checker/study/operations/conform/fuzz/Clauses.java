@@ -3,7 +3,7 @@ package tidegauge.fuzz;
 import java.util.List;
 import org.apache.kafka.metadata.PartitionRegistration;
 
-/** Keeps a run within careful operation (model/study/docs/kafka-model.md), judged by Kafka's states alone. Sets of brokers are bits. */
+/** Keeps a run within careful operation (docs/study/kafka-model.md), judged by Kafka's states alone. Sets of brokers are bits. */
 final class Clauses {
     private final Cluster cluster;
     /** Those that have stopped uncleanly or lost a disk, and not yet rejoined the ISR. */
