@@ -84,6 +84,15 @@ def test_the_first_page_of_each_manual_links_to_all_its_pages() -> None:
     assert set(DOCS.glob("study/**/*.md")) - {STUDY_INDEX} <= list_linked_files(STUDY_INDEX)
 
 
+def test_the_designers_manual_needs_no_page_of_the_study() -> None:
+    """Only the README points to the study, and only to its first page."""
+    pages = [*DOCS.glob("*.md"), *ROOT.glob("*/README.md"), ROOT / "README.md", ROOT / "model/machines/README.md"]
+    linked = {
+        (page, file) for page in pages for file in list_linked_files(page) if "study" in file.relative_to(ROOT).parts
+    }
+    assert linked == {(ROOT / "README.md", STUDY_INDEX)}
+
+
 # Links
 
 

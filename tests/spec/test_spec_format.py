@@ -61,15 +61,16 @@ def test_the_schema_finds_what_loading_refuses(mistake: str) -> None:
 
 
 def test_the_format_in_the_manual_loads() -> None:
-    readme = (ROOT / "docs" / "reference.md").read_text(encoding="utf-8")
+    reference = (ROOT / "docs" / "reference.md").read_text(encoding="utf-8")
     full_model = (ROOT / "docs/study/specs.md").read_text(encoding="utf-8")
-    blocks = re.findall(r"```toml\n(.*?)```", readme + full_model, re.DOTALL)
-    example, initial = (block for block in blocks if not block.startswith("[scenarios."))
-    spec = load_spec(written(example))
+    blocks = re.findall(r"```toml\n(.*?)```", reference + full_model, re.DOTALL)
+    design, variant, initial = (block for block in blocks if not block.startswith("[scenarios."))
+    assert load_spec(written(design, "design.toml")).expect == load_spec("raft-election-volatile-vote").expect
+    spec = load_spec(written(variant))
     assert (spec.expect["WeakIsr"], bounds_of(spec.at_quick_bounds())) == (Expectation(13), Bounds(epochs=2))
     in_the_text = {"initial", "protocol", "own_invariants", "sweep", "certify", "durable", "reliable", "scenarios"}
     in_the_text |= {"testgen", "within_bounds"}
-    assert {*tomllib.loads(example), *in_the_text} == set(SCHEMA.schema["properties"])
+    assert {*tomllib.loads(design), *tomllib.loads(variant), *in_the_text} == set(SCHEMA.schema["properties"])
     written(f"{BEGUN}{initial}", "begun.toml")
     assert load_spec("begun.toml").model_document()["initial"]["last_leader"] == "A"
     assert SCHEMA.is_valid(tomllib.loads(f"{BEGUN}{initial}"))

@@ -40,11 +40,12 @@ PAGE_MODULES: Final = {
 WITHOUT_ENTRY: Final = {
     "[The language](/docs/language.md#types) describes": "Enum BoundedList FullDict Individual NotNone",
     "[Editing the state machine](/docs/machine.md#a-client-or-a-store) describes": "Actor Time",
-    "[Domains without types](/docs/study/domains.md) describes": """
+    "Only a protocol without types needs": """
         Bool Dict Map Option Record record Scalarset Sequence Set""",
     "[Truncation policies](/docs/policies.md#the-three-functions) describes": "UNDEFINED",
+    "Only a mechanism of the full model needs": "Epoch Offset Replica Feature",
     "[Mechanisms](/docs/study/mechanisms.md) describes": """
-        Epoch Offset RecordId Replica Feature Model send_alter_partition withdraw_alter_partition write_record""",
+        RecordId Model send_alter_partition withdraw_alter_partition write_record""",
     "[The explicit dialect](/docs/study/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
     "[The language](/docs/language.md#properties) describes": """
