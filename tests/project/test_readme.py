@@ -14,7 +14,7 @@ from typing import Final
 
 import click
 import pytest
-from command_line import CommandExit, elsewhere, shared_cache, started
+from command_line import CommandExit, elsewhere, shared_cache, started, tidegauge
 from exercise import STEP, do, unmarked
 from pages import FENCED
 from source_tree import ROOT
@@ -79,6 +79,19 @@ def test_the_readme_and_then_the_tutorial_can_be_followed_in_a_fresh_clone(tmp_p
         shutil.copy("out.svg", ROOT / "docs/first-edit.svg")
     assert Path("out.svg").read_bytes() == (ROOT / "docs/first-edit.svg").read_bytes(), 'make accept ARGS="-k clone"'
     do(FIRST[1], accept)
+
+
+def test_the_first_screen_of_the_readme_has_both_commands() -> None:
+    screen = FIRST[0].read_text(encoding="utf-8").splitlines()[:24]
+    assert max(map(len, screen)) <= 80
+    assert re.findall(r"(?m)^make (\w+)", "\n".join(screen)) == ["check", "test"]
+
+
+@pytest.mark.slow
+def test_make_check_prints_the_table_of_the_readme() -> None:
+    """`make check` runs `overview`, which is part of the study, so the fresh clone above cannot run it."""
+    (table,) = re.findall(r"(?ms)^```text\n(.*?)^```$", FIRST[0].read_text(encoding="utf-8"))
+    assert table in tidegauge("overview").out
 
 
 def test_every_command_is_run_or_marked() -> None:
