@@ -86,7 +86,7 @@ def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted
     using_late = FLAG.replace("action, require", "action, late, require") + "    assert callable(late)\n"
     restored = late_steps(results_of(using_late + printed, KAFKA))
     assert (restored.is_used, restored.suggestion) == (True, None)
-    assert printed.strip() in (ROOT / "checker/core/prove/reductions/README.md").read_text(encoding="utf-8")
+    assert printed.strip() in (ROOT / "docs/study/mechanisms.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow
