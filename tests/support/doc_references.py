@@ -5,11 +5,7 @@ from __future__ import annotations
 import inspect
 import os
 import re
-import subprocess
-import sys
-import textwrap
-from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from importlib import import_module
 from typing import Any, Final
 
@@ -20,11 +16,6 @@ from tidegauge.checker.cli.application import application
 from tidegauge.model.language.marks import PredicateFunction
 
 HELP_WIDTH: Final = 100
-#: An option is described only once if at least this many commands have the same help for it.
-MIN_SHARING_COMMANDS: Final = 3
-BOUND_FLAGS: Final = "--replicas, --log-size, --records, --epochs, --crashes, --losses, --min-insync"
-#: The commands for work on a design. The page lists the other commands, and leaves their options to `--help`.
-DESCRIBED_COMMANDS: Final = ("certify", "check", "explain", "explore", "export", "gate", "lemmas", "new", "testgen")
 #: The public modules.
 MODULES: Final = (
     "tidegauge.model.plain",
@@ -64,69 +55,11 @@ DESCRIPTIONS: Final = {
 
 
 def describe_commands() -> str:
-    """Return the commands' help. It comes from a new process, since commands keep state from earlier calls."""
-    code = "import doc_references; print(doc_references.format_all_help(), end='')"
-    environment = {**os.environ, "PYTHONPATH": str(ROOT / "tests/support"), "PYTHONUTF8": "1"}
-    return subprocess.check_output([sys.executable, "-c", code], cwd=ROOT, env=environment, encoding="utf-8")
-
-
-def format_all_help() -> str:
-    """Return the shared options and each command's own help, at a width that does not depend on the terminal."""
-    root = click.Context(application, info_name="tidegauge", **application.context_settings)
-    contexts = list(_walk_commands(root))
-    shared_rows = _find_shared_rows(contexts)
+    """Return the help that lists the commands, at a width that does not depend on the terminal."""
+    context = click.Context(application, info_name="tidegauge", **application.context_settings)
     formatter = click.HelpFormatter(width=HELP_WIDTH)
-    formatter.write_dl(sorted(shared_rows))
-    sections = {"Shared options": formatter.getvalue()}
-    for context in contexts:
-        formatter = _AbridgingFormatter(shared_rows)
-        context.command.format_help(context, formatter)
-        sections[context.command_path] = formatter.getvalue()
-    return "\n".join(f"## {title}\n\n```text\n{text.rstrip()}\n```\n" for title, text in sections.items())
-
-
-def _walk_commands(context: click.Context) -> Iterator[click.Context]:
-    yield context
-    if isinstance(context.command, click.Group):
-        for name in sorted(context.command.list_commands(context)):
-            command = context.command.get_command(context, name)
-            if command is not None and name in DESCRIBED_COMMANDS:
-                yield from _walk_commands(click.Context(command, parent=context, info_name=name))
-
-
-def _find_shared_rows(contexts: list[click.Context]) -> set[tuple[str, str]]:
-    """Return the usage and help of each shared option. A flag with several meanings shares only the commonest."""
-    counts = Counter(
-        row
-        for context in contexts
-        for option in context.command.get_params(context)
-        if isinstance(option, click.Option) and (row := option.get_help_record(context))
-    )
-    rows_by_flag: dict[str, tuple[str, str]] = {}
-    for row, count in counts.most_common():
-        if count >= MIN_SHARING_COMMANDS:
-            rows_by_flag.setdefault(_find_long_flag(row[0]), row)
-    return set(rows_by_flag.values())
-
-
-def _find_long_flag(usage: str) -> str:
-    return next(word for word in usage.split() if word.startswith("--"))
-
-
-class _AbridgingFormatter(click.HelpFormatter):
-    """Formats a command's help with only the names of its shared options."""
-
-    def __init__(self, shared_rows: set[tuple[str, str]]) -> None:
-        super().__init__(width=HELP_WIDTH)
-        self._shared_rows = shared_rows
-
-    def write_dl(self, rows: Iterable[tuple[str, str]], col_max: int = 30, col_spacing: int = 2) -> None:
-        rows = list(rows)
-        if unshared_rows := [row for row in rows if row not in self._shared_rows]:
-            super().write_dl(unshared_rows, col_max, col_spacing)
-        if flags := ", ".join(_find_long_flag(row[0]) for row in rows if row in self._shared_rows):
-            text = f"  Shared: {flags.replace(BOUND_FLAGS, 'the bounds')}"
-            self.write(textwrap.fill(text, HELP_WIDTH, subsequent_indent="    ", break_on_hyphens=False) + "\n")
+    application.format_help(context, formatter)
+    return f"```text\n{formatter.getvalue().rstrip()}\n```\n"
 
 
 def describe_names(page: str) -> str:
