@@ -33,21 +33,25 @@ WITHOUT_ENTRY: Final = {
     "[Editing the state machine](/docs/machine.md#a-client-or-a-store) describes": "Actor Time",
     "Only a protocol without types needs": """
         Bool Dict Map Option Record record Scalarset Sequence Set""",
-    "[Truncation policies](/docs/policies.md#the-three-functions) describes": "UNDEFINED",
+    "[Truncation policies](/docs/policies.md#the-three-functions) describes": "UNDEFINED Cut EpochEnd",
+    "[Calls](/docs/calls.md#what-an-await-means) describes": "disk handler pause",
+    "[Recoverability](/docs/recovery.md#adding-to-the-goal) describes": "recovered",
+    "[The language](/docs/language.md#bounds-and-switches) describes": "parameter",
+    "[The language](/docs/language.md#actions) describes": "require",
     "Only a mechanism of the full model needs": "Epoch Offset Replica Feature",
     "[Mechanisms](/docs/study/mechanisms.md) describes": """
         RecordId Model send_alter_partition withdraw_alter_partition write_record""",
     "[The explicit dialect](/docs/study/explicit-dialect.md) describes": """
         all_of any_of count implies maximum minimum none when""",
     "[The language](/docs/language.md#properties) describes": """
-        always_reachable progress quiet situation terminal""",
+        always_reachable invariant progress quiet reachable situation terminal""",
     "[The language](/docs/language.md#messages) describes": "Messages MessageSet",
     "Python's `help` describes": """
         apply evaluate step_text successors declares late normaliser renaming
         MapValue Member Number Protocol RecordValue SequenceValue SetValue Truth""",
 }
 #: A signature would mislead for these: users do not call them, or their docstring or another page shows how.
-WITHOUT_SIGNATURE: Final = ("Struct", "parameter", "Variant")
+WITHOUT_SIGNATURE: Final = ("Struct", "Variant")
 #: A constant has no docstring, so its description is here.
 DESCRIPTIONS: Final = {
     "NAMED_VARIANTS": "The shipped variants of the Kafka model by name, such as `published/kip-101`.",
