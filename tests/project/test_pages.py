@@ -102,6 +102,14 @@ def test_links_lead_somewhere(path: Path) -> None:
     assert not broken
 
 
+def test_each_benchmark_is_named_or_imported() -> None:
+    mentions = "".join((ROOT / name).read_text(encoding="utf-8") for name in ("Makefile", "docs/performance.md"))
+    files = [*(ROOT / "benchmarks").glob("*.py")]
+    code = "".join(path.read_text(encoding="utf-8") for path in files)
+    imported = re.findall(r"(?m)^(?:from|import) (\w+)", code)
+    assert [path.name for path in files if path.name not in mentions and path.stem not in imported] == []
+
+
 def test_the_pages_that_other_files_name_exist() -> None:
     folders = ("model", "checker", "specs", "benchmarks")
     files = [*ROOT.glob("*.*"), *DOCS.iterdir(), ROOT / "Makefile", ROOT / "tidegauge/__init__.py"]
