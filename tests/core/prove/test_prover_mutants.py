@@ -59,9 +59,10 @@ def test_a_file_counts_as_changed_until_the_shard_advances(tmp_path):
     assert list_changed_files(tmp_path, "HEAD") == {"edited.py", "new.py"}
 
 
-def run_tests(copy, *tests):
+def run_tests(copy, *tests, max_failures=1):
     """Python looks in the working directory first, so these tests import the copy."""
-    command = [sys.executable, "-m", "pytest", "-qx", "--tb=line", "--assert=plain", *(f"tests/{t}" for t in tests)]
+    options = "-q", f"--maxfail={max_failures}", "--tb=line", "--assert=plain"
+    command = [sys.executable, "-m", "pytest", *options, *(f"tests/{test}" for test in tests)]
     environment = {**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTEST_ADDOPTS": ""}
     environment.pop("TIDEGAUGE_TEST_CACHE", None)  # a mutant must neither reuse a proof nor leave a wrong one
     return subprocess.run(command, cwd=copy, env=environment, capture_output=True, text=True, timeout=1_800)
@@ -76,7 +77,8 @@ def copy(tmp_path_factory, request):
     (folder / "tests/data").symlink_to(ROOT / "tests/data")
     shutil.copy(ROOT / "pyproject.toml", folder)
     selected = [item for item in request.session.items if item.path == request.path and "mutant" in item.fixturenames]
-    ended = run_tests(folder, *sorted({item.callspec.params["mutant"].test for item in selected}))
+    tests = sorted({item.callspec.params["mutant"].test for item in selected})
+    ended = run_tests(folder, *tests, max_failures=len(tests))  # one run shows every test that needs mending
     assert ended.returncode == pytest.ExitCode.OK, ended.stdout + ended.stderr
     return folder
 

@@ -69,15 +69,19 @@ def test_a_shortcut_is_undone_that_a_file_of_invariants_reads():
     assert list_violations(ending) == {"StoppedBrokersAskNothing": {Treatment.KEEP_REQUESTS.value}}
 
 
-@pytest.mark.parametrize(
-    "invariants",
-    ["[Durability if log_size > 3 else durability, agreement]", "[agreement, [durability, Durability][log_size > 3]]"],
-)
-def test_a_standard_invariant_that_a_bound_chooses_is_edited(invariants):
-    spec = load(define(STRICTER, invariants))
+def test_a_standard_invariant_that_a_bound_chooses_is_edited():
+    spec = load(("[durability, agreement]", "[*([durability] if log_size < 4 else []), agreement]"))
     assert [name for name in spec.invariants if name.startswith("Edited")] == ["EditedDurability"]
 
 
-def test_an_invariant_that_only_other_bounds_list_is_refused():
+@pytest.mark.parametrize(
+    "invariants",
+    [
+        "[agreement, *([Durability] if log_size > 3 else [] if log_size else [durability])]",
+        "[Durability if log_size > 3 else durability, agreement]",
+        "[agreement, [durability, Durability][log_size > 3]]",
+    ],
+)
+def test_an_invariant_that_only_other_bounds_list_is_refused(invariants):
     with pytest.raises(ModelError, match="not listed"):
-        load(define(STRICTER, "[agreement, *([Durability] if log_size > 3 else [] if log_size else [durability])]"))
+        load(define(STRICTER, invariants))
