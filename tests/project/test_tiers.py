@@ -66,7 +66,7 @@ def strip_parameters(case):
     return case.partition("[")[0]
 
 
-def test_eight_runs_of_ci_leave_out_only_the_listed_cases(tmp_path, snapshot):
+def test_all_shards_of_ci_leave_out_only_the_listed_cases(tmp_path, snapshot):
     """These facts share one test, since collecting the suite takes half a minute."""
     ended = run_python(ROOT, "-c", CENSUS, tmp_path / "census.json", *list_targets_of_ci())
     assert ended.returncode == 0, ended.stdout[-3000:] + ended.stderr
@@ -138,7 +138,7 @@ ALWAYS = {"test_new", PROMISE, CHEAP}
         ("", {*ALWAYS, FIRST, SECOND, LONG, LONGEST, "test_hours", "test_java"}),
         ("--shard=all", {*ALWAYS, FIRST, SECOND, LONG, "test_java"}),
         ("--outside-ci", {LONGEST, "test_hours"}),
-        ("--shard=7", {*ALWAYS, SECOND, "test_java"}),
+        ("--shard=15", {*ALWAYS, SECOND, "test_java"}),
         ("--target=core", ALWAYS),
         ("--target=slow --shard=4", {FIRST}),
         ("--target=kafka --shard=1", {"test_java"}),

@@ -9,7 +9,7 @@ from zlib import crc32
 
 import pytest
 
-SHARDS = tuple(range(1, 9))
+SHARDS = tuple(range(1, 17))
 #: `make test` runs the cheap and the required tests whose paths under `tests/` begin with one of these.
 CORE = (
     # The provers, the search and the judge
