@@ -186,7 +186,8 @@ def _state_problem(
     problem = Problem.of(protocol.cells, steps, given.invariant if given else TRUE, claims, budget)
     if not cache.directory:  # everything is then proved from the start
         return problem
-    known_claims = tuple(claim.expr for claim in given.proved) if given else ()
+    proved_claims = given.proved if given else ()
+    known_claims = tuple(claim.expr for claim in proved_claims)
     theorems = choose_theorems(protocol._further_lemmas.theorem_files, list_variables(protocol.cells))
     return replace(problem, known_claims=known_claims, theorems=theorems)
 
