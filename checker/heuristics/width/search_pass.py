@@ -264,9 +264,13 @@ class SearchPass:
         """Record a path to each target that a state of this batch is the first to meet."""
         # This compiled function returns a bit for each target that a state meets. The batch follows the stored states.
         targets_met_in = _NATIVE_FUNCTION(self._compiled.native.violated)
+        first_address = self._states.ctypes.data
+        state_bytes = self._states.strides[0]
+        unmet_targets = int(self._counts[UNMET_TARGETS])
         for index in range(self._counts[STORED_COUNT], self._counts[STORED_COUNT] + count):
-            if new_targets := targets_met_in(self._states[index].ctypes.data) & int(self._counts[UNMET_TARGETS]):
-                self._counts[UNMET_TARGETS] ^= new_targets
+            if new_targets := targets_met_in(first_address + index * state_bytes) & unmet_targets:
+                unmet_targets ^= new_targets
+                self._counts[UNMET_TARGETS] = unmet_targets
                 self.target_paths |= {bit: self.path_to(index) for bit in range(64) if new_targets >> bit & 1}
 
     def path_to(self, index: int) -> Path:
