@@ -72,13 +72,15 @@ def watch_stability(pair: MachinePair, variant: Protocol, excused_actions: Colle
         for step in (step for step in variant.steps if step.action == action and step.number in is_benign):
             is_benign[step.number] = ex.conjunction((is_benign[step.number], ex.negate(variant.cells[-1].read())))
 
-    can_withdraw = ex.disjunction(
+    withdrawals = (
         ex.conjunction(
             (is_benign[step.number], twin.enabled, ex.negate(substitute_cells(is_reported, assignments_of(twin))))
         )
         for step in variant.steps
         if step.number in is_benign and (twin := pair.twin(step))
     )
+    # The machine code of every step repeats this condition, so the cases that no state meets are left out.
+    can_withdraw = ex.disjunction(states for states in withdrawals if is_possible(variant, is_reported, states))
     keeps_mark = ex.negate(ex.conjunction((is_reported, can_withdraw)))
     variant = add_variable(variant, _MARK, Bool())
     mark = variant.cells[-1]
