@@ -125,20 +125,28 @@ def specs_with_cti(check: MachineCheck, set_replicas: Callable[[Spec], Spec] = l
     # With no sign of a bug so far, test the largest bounds first, and skip the others if those have no CTI.
     if not has_failed_proof and has_cti(check.clock, set_replicas(specs[-1]), suspect_actions) is False:
         return
+    bounds_with_cti: list[dict[str, int]] = []
     for spec in specs:
-        if has_cti(check.clock, set_replicas(spec), suspect_actions):
+        bounds = spec.all_bounds()
+        # A CTI nearly always survives larger bounds, and a wrong guess costs only a search.
+        is_larger = any(all(bounds[name] >= smaller[name] for name in bounds) for smaller in bounds_with_cti)
+        if has_cti(check.clock, set_replicas(spec), suspect_actions, is_larger):
+            bounds_with_cti.append(bounds)
             yield spec
 
 
-def has_cti(clock: Clock, spec: Spec, suspect_actions: Collection[str]) -> bool | None:
+def has_cti(clock: Clock, spec: Spec, suspect_actions: Collection[str], is_assumed: bool = False) -> bool | None:
     """Return whether induction fails at the spec's bounds, or None if they are too large to tell.
 
     Test only the suspect actions. If the protocol has none of them, test the actions with the user's code, or else all.
+    If a CTI `is_assumed`, test only that the bounds are not too large.
     """
     from tidegauge.checker.core.prove.first_failure import find_cti
 
     with suppress(*BOUNDS_ERRORS), clock.phase("trying larger bounds"), prints_aside():
         protocol = protocol_for_induction(spec, suspect_actions or None)  # only these actions; None means all
+        if is_assumed:
+            return True
         # Build all actions if no suspect is among them, as when the proof failed at the initial state.
         if suspect_actions and protocol.action_named.keys().isdisjoint(suspect_actions):
             protocol = protocol_for_induction(spec)
