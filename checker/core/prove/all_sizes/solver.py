@@ -20,7 +20,6 @@ a mere variable. Kinds are ordered:
 
 from __future__ import annotations
 
-import gc
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -28,6 +27,7 @@ from typing import Any, Final
 
 import z3
 
+from tidegauge.checker.base.garbage import collect_rarely
 from tidegauge.checker.base.limits import seconds_left, want_time
 from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.formulas import ALL, CELL, Formula
@@ -58,15 +58,13 @@ _FIXED_ARITY_BUILDERS: Final = {
 @contextmanager
 def solver_tuning() -> Iterator[None]:
     """Tune the garbage collector and z3 for the time of a proof. Both settings affect the whole process."""
-    thresholds = gc.get_threshold()
     compact = z3.get_param("model.compact")
-    gc.set_threshold(500_000, 50, 100)  # millions of formulas live to the end, and none is garbage before
     z3.set_param("model.compact", False)  # each model is read once
     try:
-        yield
+        with collect_rarely():
+            yield
     finally:
         f.clear_substitution_cache()
-        gc.set_threshold(*thresholds)
         z3.set_param("model.compact", compact)
 
 
