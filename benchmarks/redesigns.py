@@ -18,7 +18,7 @@ from tempfile import TemporaryDirectory
 from command_cost import command_cost, pythons_from
 
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parents[1]

@@ -12,7 +12,9 @@ from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable, stor
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.project import project_argument
 from tidegauge.checker.cli.specs import spec_of_one_size
-from tidegauge.checker.decide.finish import finish_without_comparison
+from tidegauge.checker.core.result.findings import Findings
+from tidegauge.checker.core.result.meaning import caveats_of
+from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.heuristics.simulate.simulation import SEED, WALKS, simulate
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.console import live_progress
@@ -59,7 +61,10 @@ def command(
     paths = trace_folder.add(loaded_spec, simulation.outcome, output)
     document = simulation_document(loaded_spec, simulation, paths)
     # A random walk need not be a shortest trace, so the expected lengths do not apply.
-    result = finish_without_comparison(replace(loaded_spec, expect={}), simulation.outcome)
+    shown_spec = replace(loaded_spec, expect={})
+    # This command judges no design, and so need not compare the user's code with Kafka's.
+    findings = Findings(tuple(caveats_of(shown_spec)))
+    result = finish_result(shown_spec, replace(simulation.outcome, _code_findings=findings))
     emit(partial(lay_out, describe_simulation(result, simulation, paths)), document, json_file, quiet)
     trace_folder.raise_failure()
     return simulation.outcome.exit_code

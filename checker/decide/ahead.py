@@ -19,28 +19,31 @@ from tidegauge.checker.base.observer import Stoppable
 from tidegauge.checker.base.parts import Parts
 from tidegauge.checker.base.processes import processes_for
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.choose_plan import tries_all_sizes
+from tidegauge.checker.checks.command import CHECK, Command
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.diagnostics import ClusterAssumption, ClusterStepFailed
+from tidegauge.checker.checks.group import Group
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.partial_results import PARTIAL_RESULTS, PartialResults, current_results
+from tidegauge.checker.checks.recovery_check import RecoveryCheck
+from tidegauge.checker.checks.rows import MethodResult, Row, is_met
+from tidegauge.checker.checks.spec_variants import list_edited_actions, states_cluster
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
 from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.finding_kinds import Finding
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.diagnostics import ClusterAssumption, ClusterStepFailed
-from tidegauge.checker.decide.checks.group import Group
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.checks.rows import MethodResult, Row, is_met
-from tidegauge.checker.decide.checks.spec_variants import list_edited_actions, states_cluster
-from tidegauge.checker.decide.choose_plan import tries_all_sizes
-from tidegauge.checker.decide.command import CHECK, Command
-from tidegauge.checker.decide.methods.findings.undone import get_lemma_notes, list_holding, list_proved
-from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
-from tidegauge.checker.decide.plans.conclusion import HARSHER_VERSIONS, STABILITY, STUCK_CLUSTERS, WITHOUT_SHORTCUTS
-from tidegauge.checker.decide.plans.machine import OTHER_CLUSTERS
-from tidegauge.checker.decide.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY
-from tidegauge.checker.decide.plans.shared_rows import INDUCTION
 from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.methods.plans.recovery_plans import BRIEF_RECOVERY, RECOVERY
+from tidegauge.checker.methods.plans.shared_rows import INDUCTION
 from tidegauge.checker.options import QUICK, Options
+from tidegauge.checker.review.clusters.losses import OTHER_CLUSTERS
+from tidegauge.checker.review.clusters.stuck_states import STUCK_CLUSTERS
+from tidegauge.checker.review.plan import HARSHER_VERSIONS
+from tidegauge.checker.review.properties.unstable import STABILITY
+from tidegauge.checker.review.scopes import list_holding, list_proved
+from tidegauge.checker.review.shortcuts.undone import WITHOUT_SHORTCUTS, get_lemma_notes
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.unbounded import UNBOUNDED

@@ -8,22 +8,25 @@ violated or inconclusive. The `Command` says what else the caller needs, such as
 from __future__ import annotations
 
 from contextlib import ExitStack
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker.base.cache import IN_USE
 from tidegauge.checker.base.garbage import collect_rarely
+from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.notes import tell_plan
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker.checks.checklist import CAVEATS_TITLE
+from tidegauge.checker.checks.command import EXACT, Command
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.core.result.outcome import Outcome
-from tidegauge.checker.decide.checks.checklist import CAVEATS_TITLE
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.command import EXACT, Command
 from tidegauge.checker.decide.driver import allow_workers, decide_properties, find_caveats, prepare_conclusion
-from tidegauge.checker.decide.methods.last_counterexample import save_counterexample
-from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults, current_results
 from tidegauge.checker.decide.policy import check_policy, is_policy_spec
+from tidegauge.checker.methods.last_counterexample import save_counterexample
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.review.comparison.design import collect_findings
 from tidegauge.model.internal.seen import saved_meanwhile, snapshot
 from tidegauge.model.internal.switches import switched
 
@@ -68,11 +71,19 @@ def _run_phases(spec: Spec, options: Options, observer: Observer, command: Comma
             # A phase catches Ctrl-C to keep its evidence. Raise it again here, so that no optional analysis starts.
             if current_results().is_interrupted:
                 raise KeyboardInterrupt
-            outcome = _run_optional_analyses(conclusion)
+            outcome = _add_missing_findings(conclusion, _run_optional_analyses(conclusion))
         except KeyboardInterrupt as interruption:  # a resource limit is raised as a subclass of this
             conclusion.limit = interruption
-            outcome = conclusion.build_outcome()
+            outcome = _add_missing_findings(conclusion, conclusion.build_outcome())
         return unless_saved(spec, outcome)
+
+
+def _add_missing_findings(conclusion: Conclusion, outcome: Outcome) -> Outcome:
+    """The report needs the findings about the code even if a limit has ended the check before it collected them."""
+    if conclusion.limit is None or outcome._code_findings:
+        return outcome
+    findings = collect_findings(outcome._spec or conclusion.spec, reason_of(conclusion.limit))
+    return replace(outcome, _code_findings=findings)
 
 
 def _run_optional_analyses(conclusion: Conclusion) -> Outcome:

@@ -14,19 +14,19 @@ from dataclasses import replace
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.choose_plan import resolve_method
+from tidegauge.checker.checks.command import Command
+from tidegauge.checker.checks.group import RecoveryGroup
+from tidegauge.checker.checks.machine import MachineCheck
 from tidegauge.checker.core.result.outcome import Outcome
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.group import RecoveryGroup
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.choose_plan import resolve_method
-from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.outcome.bounded import interrupted_outcome
 from tidegauge.checker.decide.outcome.sizes import (
     build_machine_outcome,
 )
 from tidegauge.checker.decide.plans.bounded import WITNESSES_AFTER_EARLY_END
 from tidegauge.checker.decide.plans.machine import MACHINE
 from tidegauge.checker.decide.stated_bounds import STAGE_TITLES, check_at_stated_bounds, show_checklist
+from tidegauge.checker.methods.bounded_outcome import interrupted_outcome
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ModelFault

@@ -14,16 +14,17 @@ from contextlib import ExitStack
 from dataclasses import replace
 
 from tidegauge.checker.base.text import listed
-from tidegauge.checker.decide.checks.announcer import Announcer
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck, fix_recovery_bounds
-from tidegauge.checker.decide.choose_plan import needing_search, tries_all_sizes
-from tidegauge.checker.decide.methods.findings.lost_messages import make_lossy_check
-from tidegauge.checker.decide.partial_results import current_results
-from tidegauge.checker.decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
-from tidegauge.checker.decide.plans.requirements import REQUIREMENTS
+from tidegauge.checker.checks.announcer import Announcer
+from tidegauge.checker.checks.choose_plan import needing_search, tries_all_sizes
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.partial_results import current_results
+from tidegauge.checker.checks.recovery_check import RecoveryCheck, fix_recovery_bounds
+from tidegauge.checker.decide.plans.recovery_phase import RECOVERY_PHASE
 from tidegauge.checker.decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import AUTO, QUICK, Options
+from tidegauge.checker.review.network.lost_messages import make_lossy_check
+from tidegauge.checker.review.plan import FINDINGS
+from tidegauge.checker.review.requirements import REQUIREMENTS
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import ALL_SIZES
 from tidegauge.model.errors import UsageError

@@ -16,15 +16,16 @@ from typing import Final, TypeAlias
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Clock, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker.checks.choose_plan import tries_all_sizes
+from tidegauge.checker.checks.command import Command
+from tidegauge.checker.checks.constants import find_largest_constant
+from tidegauge.checker.checks.spec_variants import bounds_table_of, derive_spec
 from tidegauge.checker.core.result.exercise import with_thresholds
 from tidegauge.checker.core.result.outcome import SKIPPED, InvariantOutcome, Outcome, unfinished
-from tidegauge.checker.decide.checks.constants import find_largest_constant
-from tidegauge.checker.decide.checks.spec_variants import bounds_table_of, derive_spec
-from tidegauge.checker.decide.choose_plan import tries_all_sizes
-from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.options import QUICK, SEARCH, Options
+from tidegauge.checker.review.comparison.design import with_code_findings
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import ALL_SIZES, SIZES
 from tidegauge.model.language.recovery import RECOVERABILITY
@@ -68,7 +69,8 @@ def _check_other_properties(
     if asks_for_all_sizes and (machine_spec := convert_to_machine(spec)):
         # No command gets shortest counterexamples here, so the first one ends the check.
         machine_command = command if command.judges_idle else replace(command, may_stop_early=True)
-        return convert_outcome(decide(machine_spec, options, observer, machine_command), machine_spec, spec)
+        outcome = decide(machine_spec, options, observer, machine_command)
+        return with_code_findings(spec, convert_outcome(outcome, machine_spec, spec))
     outcome = decide(replace(spec, method=QUICK, _is_unsized=False), options, observer, command)
     if asks_for_all_sizes and spec.method == ALL_SIZES and outcome.verdict is Verdict.HOLDS:
         return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, _NEEDS_CERTIFY))

@@ -16,14 +16,15 @@ from typing import TYPE_CHECKING
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.text import listed
+from tidegauge.checker.checks.bounded import BoundedCheck, names_of
+from tidegauge.checker.checks.checklist import RECOVERY_TITLE, Checklist
+from tidegauge.checker.checks.choose_plan import choose_bounded_method, needing_search, resolve_method
+from tidegauge.checker.checks.command import Command
+from tidegauge.checker.checks.partial_results import current_results
 from tidegauge.checker.core.result.outcome import Outcome
-from tidegauge.checker.decide.checks.bounded import BoundedCheck, names_of
-from tidegauge.checker.decide.checks.checklist import RECOVERY_TITLE, Checklist
-from tidegauge.checker.decide.choose_plan import choose_bounded_method, needing_search, resolve_method
-from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome, build_replayed_outcome, interrupted_outcome
-from tidegauge.checker.decide.partial_results import current_results
+from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.decide.plans.bounded import BOUNDED, LISTED_RUNS, WITNESSES_AFTER_EARLY_END
+from tidegauge.checker.methods.bounded_outcome import build_replayed_outcome, interrupted_outcome
 from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.model.errors import ModelFault, UsageError
@@ -31,7 +32,7 @@ from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.recovery import Recovery
 
 if TYPE_CHECKING:
-    from tidegauge.checker.decide.checks.group import RecoveryGroup
+    from tidegauge.checker.checks.group import RecoveryGroup
     from tidegauge.checker.spec import Spec
 
 #: The titles in the checklist that a waiting user sees.

@@ -13,12 +13,12 @@ from typing import Final
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.choose_plan import needing_search
+from tidegauge.checker.checks.command import Command
 from tidegauge.checker.core.result.exercise import with_situations
 from tidegauge.checker.core.result.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.core.trace import Trace, replay
 from tidegauge.checker.core.trace.compact import parse_step, run_of
-from tidegauge.checker.decide.choose_plan import needing_search
-from tidegauge.checker.decide.command import Command
 from tidegauge.checker.decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.decide.stated_bounds import check_at_stated_bounds
 from tidegauge.checker.migrations.checkpoints import as_begun, has_unbounded_search

@@ -1,7 +1,7 @@
 """Finds comparisons in a user's model that always come out the same, perhaps only because the bounds are too small.
 
 If a log holds at most 2 records, `length > 4` is always false, so the code that it guards is never checked. The margin
-of that comparison is 3, the amount by which the length would have to grow. `decide/outcome/thresholds.py` reports the
+of that comparison is 3, the amount by which the length would have to grow. `review/thresholds/` reports the
 comparisons whose margin shrinks at larger bounds.
 
 The checker runs the user's functions on placeholder numbers, whose operators build expressions (`Expr`). It wraps such

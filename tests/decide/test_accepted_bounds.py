@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from command_line import schema, tidegauge
 from harsher_runs import TINY, load, run_gate, write_spec
+from reports import finish_outcome
 from schedule import conclusion, skip_later_searches
 from typed_edits import COMMITS, WRITES, action, after, field, redesign
 
@@ -13,11 +14,10 @@ from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide.driver import prepare_conclusion
-from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.decide.methods import recovery
-from tidegauge.checker.decide.methods.findings import bounded_verdicts, stuck_states
-from tidegauge.checker.decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
+from tidegauge.checker.methods import recovery
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.properties.bounded_verdicts import CHOSEN_BOUNDS
+from tidegauge.checker.review.thresholds.longer_logs import LONGER_LOGS
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.unbounded import UNBOUNDED
@@ -25,10 +25,6 @@ from tidegauge.model.errors import SpecError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-MARKS = next(row for row in FINDINGS if getattr(row, "method", None) is bounded_verdicts.mark_bounded_verdicts)
-LONGER_LOGS = next(
-    row for row in RECOVERY_PHASE[0].plan if getattr(row, "method", None) is stuck_states.search_longer_logs
-)
 ACCEPTS_RECOVERY = 'within_bounds = ["Recoverability"]'
 
 
@@ -58,8 +54,8 @@ def suppose_bounded_recovery(spec):
 )
 def test_only_bounds_that_the_user_has_not_chosen_need_the_line(line, is_open):
     spec = load((), line)
-    outcome = suppose_bounded_recovery(spec).run_plan([MARKS]).build_outcome()
-    assert bool(finish_result(spec, outcome).findings.caveats(FindingKind.UNACCEPTED_BOUNDS)) == is_open
+    outcome = suppose_bounded_recovery(spec).run_plan([CHOSEN_BOUNDS]).build_outcome()
+    assert bool(finish_outcome(spec, outcome).findings.caveats(FindingKind.UNACCEPTED_BOUNDS)) == is_open
 
 
 def test_an_expected_violation_excuses_no_other_property():
@@ -67,7 +63,7 @@ def test_an_expected_violation_excuses_no_other_property():
     ending = suppose_bounded_recovery(spec)
     verdicts = InvariantOutcome("Durability", Verdict.HOLDS), InvariantOutcome("Agreement", Verdict.VIOLATED)
     ending.main_outcome = replace(ending.main_outcome, invariants=verdicts)
-    assert [mark.name for mark in ending.run_plan([MARKS]).caveats] == ["Durability", "Recoverability", ""]
+    assert [mark.name for mark in ending.run_plan([CHOSEN_BOUNDS]).caveats] == ["Durability", "Recoverability", ""]
 
 
 @pytest.mark.slow

@@ -10,13 +10,13 @@ from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.text import text_of
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.methods.failed_induction import explain_failed_step
-from tidegauge.checker.decide.methods.induction import prove_with_certificate
-from tidegauge.checker.decide.methods.sampling import make_sampler, sample_states
-from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.checks.bounded import BoundedCheck
 from tidegauge.checker.decide.plans.bounded import BOUNDED
 from tidegauge.checker.decide.proofs.claims import for_proof
+from tidegauge.checker.methods.failed_induction import explain_failed_step
+from tidegauge.checker.methods.induction import prove_with_certificate
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.methods.sampling import make_sampler, sample_states
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

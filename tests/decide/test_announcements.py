@@ -12,20 +12,20 @@ from schedule import ran
 from typed_edits import JOINS, WRITES, project
 
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.announcer import Announcer
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.checklist import Checklist
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.partial_results import PARTIAL_RESULTS, PartialResults
+from tidegauge.checker.checks.spec_variants import derive_spec
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome
 from tidegauge.checker.core.search.explore import breadth_first
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.announcer import Announcer
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.checklist import Checklist
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.spec_variants import derive_spec
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods import known_runs
-from tidegauge.checker.decide.partial_results import PARTIAL_RESULTS, PartialResults
-from tidegauge.checker.kafka.restrictions import design
+from tidegauge.checker.methods import known_runs
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.report.console import ProgressLine, live_progress
+from tidegauge.checker.review.comparison import design
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.internal.switches import switched
 

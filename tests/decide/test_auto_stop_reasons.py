@@ -13,7 +13,7 @@ from tidegauge.checker import run
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.core.prove import rounds
-from tidegauge.checker.decide.methods import action_coverage, induction, known_runs, searches
+from tidegauge.checker.methods import action_coverage, induction, known_runs, searches
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault

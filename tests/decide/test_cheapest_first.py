@@ -15,13 +15,13 @@ from source_tree import ROOT
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.command import CHECK, EXACT, GATE
 from tidegauge.checker.core.result.account import LAST
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import CHECK, EXACT, GATE
-from tidegauge.checker.decide.methods import guessing
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.heuristics.recovery.engine import RecoveryEngine
+from tidegauge.checker.methods import guessing
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.staging import functions
 
@@ -35,7 +35,7 @@ HOLDS, VIOLATED, OPEN = Verdict.HOLDS, Verdict.VIOLATED, Verdict.INCONCLUSIVE
 @pytest.fixture(autouse=True)
 def _own_results(tmp_path, monkeypatch):
     """Machine code and proofs are shared, but the last counterexample is this test's."""
-    monkeypatch.setattr("tidegauge.checker.decide.methods.last_counterexample.source_hash", lambda: str(tmp_path))
+    monkeypatch.setattr("tidegauge.checker.methods.last_counterexample.source_hash", lambda: str(tmp_path))
 
 
 def checked(*edits, spec=SMALL, command=CHECK, **options):
@@ -151,7 +151,7 @@ def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
 @pytest.mark.slow
 def test_a_right_edit_compiles_no_search(monkeypatch):
     skip_later_searches(monkeypatch)
-    monkeypatch.delattr("tidegauge.checker.decide.checks.bounded.compiled")
+    monkeypatch.delattr("tidegauge.checker.checks.bounded.compiled")
     assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
 
 

@@ -10,7 +10,7 @@ from source_tree import ROOT
 from typed_edits import field, project, redesign
 
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import evaluate, successors

@@ -11,9 +11,9 @@ from unjudged import check
 
 from tidegauge.checker import pytest_plugin
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.command import GATE
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import GATE
-from tidegauge.checker.decide.methods import action_coverage
+from tidegauge.checker.methods import action_coverage
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.choice import traits_of

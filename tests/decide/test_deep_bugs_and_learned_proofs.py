@@ -13,14 +13,14 @@ from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.processes import WorkResult
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.checks.command import GATE
 from tidegauge.checker.core.result.certify import diagnosis
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import GATE
-from tidegauge.checker.decide.methods import action_coverage, known_runs, learning, searches
-from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.heuristics.learn.learner import Learner
 from tidegauge.checker.heuristics.learn.lemmas import pack_lemmas
 from tidegauge.checker.heuristics.width.search import WidthSearch
+from tidegauge.checker.methods import action_coverage, known_runs, learning, searches
+from tidegauge.checker.methods.plans import budgets
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

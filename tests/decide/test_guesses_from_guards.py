@@ -10,9 +10,9 @@ from schedule import instead_of, skip_later_searches
 from typed_edits import field, project, redesign
 
 from tidegauge.checker.core.result.meaning import is_for_all_sizes
-from tidegauge.checker.decide.methods.guessing import guess_with_history
 from tidegauge.checker.kafka.machine.originals.small import SMALL
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.methods.guessing import guess_with_history
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language import invariant

@@ -11,11 +11,11 @@ from typed_edits import COMMITS, WRITES, after, redesign
 
 from tidegauge.checker.base import processes
 from tidegauge.checker.base.parts import Parts
+from tidegauge.checker.checks.command import CHECK
 from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.decide import ahead
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.plans.conclusion import WITHOUT_SHORTCUTS
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.shortcuts.undone import WITHOUT_SHORTCUTS
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

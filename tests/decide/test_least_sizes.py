@@ -8,7 +8,7 @@ from typed_edits import COMMITS, WRITES, after, project
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
-from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
+from tidegauge.checker.decide.sizes.proof_setup import start_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.proof import SIZES

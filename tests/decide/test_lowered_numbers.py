@@ -15,20 +15,20 @@ from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.command import GATE
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.lowered_verdicts import judge_lowered_runs
+from tidegauge.checker.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, LoweredRun
 from tidegauge.checker.core.result.outcome import InvariantOutcome
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.command import GATE
-from tidegauge.checker.decide.methods.findings.stuck_states import _search_lowered_clusters
-from tidegauge.checker.decide.methods.sizes.assumptions import AssumptionCheck
-from tidegauge.checker.decide.outcome.lowered_runs import judge_lowered_runs
-from tidegauge.checker.decide.plans.harsher import STUCK_VERSION
 from tidegauge.checker.decide.plans.machine import _WITH_LOWERED_NUMBERS
 from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.kafka.differences.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.kafka.lowered import lower_for_requirements, lower_numbers
-from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
+from tidegauge.checker.methods.plans.harsher import STUCK_VERSION
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.clusters.stuck_states import _search_lowered_clusters
+from tidegauge.checker.review.comparison.all_sizes import AssumptionCheck
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.lowered_bounds import choose_lowered_bounds, list_readings
 from tidegauge.checker.spec.proof import CLUSTER, SIZES

@@ -14,27 +14,28 @@ from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.command import CHECK, GATE
+from tidegauge.checker.checks.machine import MachineCheck
 from tidegauge.checker.commands.suite.result_cache import keep, recalled
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext
 from tidegauge.checker.core.prove.suggestion import Suggestion
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide import chosen_bounds as answer
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.command import CHECK, GATE
-from tidegauge.checker.decide.methods.failed_induction import explain_failed_step
-from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_at_larger_bounds
-from tidegauge.checker.decide.methods.induction import prove_by_induction
-from tidegauge.checker.decide.methods.sizes import proof_setup
-from tidegauge.checker.decide.methods.sizes.clusters import prove_for_any_cluster, search_other_clusters
-from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker.decide.plans.machine import has_auxiliaries
-from tidegauge.checker.decide.plans.recovery_plans import STUCK_STATE_SEARCH
+from tidegauge.checker.decide.sizes import proof_setup
+from tidegauge.checker.decide.sizes.any_cluster_proof import prove_for_any_cluster
+from tidegauge.checker.decide.sizes.proof_setup import start_proof
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.loading import symbolic
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.methods.failed_induction import explain_failed_step
+from tidegauge.checker.methods.induction import prove_by_induction
+from tidegauge.checker.methods.plans.recovery_plans import STUCK_STATE_SEARCH
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.clusters.losses import search_other_clusters
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.thresholds.longer_logs import find_stuck_at_larger_bounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.symbolic import protocol_for_induction, symbolic_form

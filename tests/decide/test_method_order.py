@@ -12,13 +12,13 @@ from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
 from tidegauge.checker.commands.suite.gate import load_all, run_gate
 from tidegauge.checker.decide import ahead
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.methods import sampling
-from tidegauge.checker.decide.methods.recovery import verify_cached_proof
-from tidegauge.checker.decide.methods.searches import search_large_model
-from tidegauge.checker.decide.plans import conditions
+from tidegauge.checker.methods import sampling
+from tidegauge.checker.methods.plans import conditions
+from tidegauge.checker.methods.recovery import verify_cached_proof
+from tidegauge.checker.methods.searches import search_large_model
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import Candidate

@@ -8,19 +8,19 @@ from typed_edits import project
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
-from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
-from tidegauge.checker.core.result.outcome import unfinished
-from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.conclusion import NOT_CHECKED
-from tidegauge.checker.decide.checks.diagnostics import (
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.conclusion import NOT_CHECKED
+from tidegauge.checker.checks.diagnostics import (
     ClusterProofFailure,
     ClusterSearched,
     ClusterStepFailed,
     HistoryNeeded,
     SizeStepFailed,
 )
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.command import CHECK
+from tidegauge.checker.checks.rows import Row
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
+from tidegauge.checker.core.result.outcome import unfinished
+from tidegauge.checker.decide.check import decided
 from tidegauge.checker.decide.outcome.wording import describe_size_failures
 from tidegauge.checker.decide.plans.machine import has_failed_for_any_cluster
 from tidegauge.checker.options import Options

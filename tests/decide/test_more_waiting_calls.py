@@ -6,29 +6,27 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from harsher_runs import TINY, load, run_after_a_pass, write_spec
+from reports import finish_outcome
 from typed_edits import action, after, field
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.command import CHECK
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.decide.methods.findings.waiting_calls import (
-    count_waiting_calls,
-    search_with_more_calls,
-    states_waiting_calls,
-)
-from tidegauge.checker.decide.plans.conclusion import FINDINGS
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.kafka.restrictions.design import gather_findings
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.verdicts import describe_verdict
+from tidegauge.checker.review.findings import gather_findings
+from tidegauge.checker.review.network.waiting_calls import (
+    MORE_CALLS,
+    count_waiting_calls,
+    states_waiting_calls,
+)
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
-ROW = next(row for row in FINDINGS if getattr(row, "method", None) is search_with_more_calls)
 #: Threads test a count, pause, and only then raise it. So it passes its limit if that many can wait.
 SEMAPHORE = """
 from typing import Annotated
@@ -184,7 +182,7 @@ def load_machine(limit, *more_edits):
 
 
 def test_a_machine_is_searched_with_more_calls_than_it_has_brokers():
-    ending = run_after_a_pass(load_machine("not any(own.fourth for own in state.replicas.values())"), ROW)
+    ending = run_after_a_pass(load_machine("not any(own.fourth for own in state.replicas.values())"), MORE_CALLS)
     assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
 
 
@@ -192,7 +190,7 @@ def test_a_race_that_needs_a_longer_log_is_found():
     limit = "not any(own.third for own in state.replicas.values())"
     load_machine(limit, "require(own.up, not own.first)", "require(own.up, not own.first, len(own.log) > 3)")
     write_spec("bounds = { replicas = 2 }")
-    ending = run_after_a_pass(load_spec("mine/machine.toml"), ROW, tried_all_sizes=True)
+    ending = run_after_a_pass(load_spec("mine/machine.toml"), MORE_CALLS, tried_all_sizes=True)
     assert [verdict.name for verdict in ending.build_outcome().invariants if verdict.trace] == ["IsFew"]
 
 
@@ -227,6 +225,6 @@ def test_waiting_calls_are_a_number_of_an_edit_that_reads_them():
 
 def test_a_machines_verdict_states_the_bound():
     spec = load_machine("all(own.first or not own.third for own in state.replicas.values())")
-    outcome = run_after_a_pass(spec, ROW).build_outcome()
+    outcome = run_after_a_pass(spec, MORE_CALLS).build_outcome()
     assert outcome.verdict is Verdict.HOLDS
-    assert describe_verdict(finish_result(spec, outcome), outcome.invariants[0]).count("1 waiting call") == 1
+    assert describe_verdict(finish_outcome(spec, outcome), outcome.invariants[0]).count("1 waiting call") == 1

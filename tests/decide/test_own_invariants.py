@@ -2,12 +2,12 @@
 
 import pytest
 from harsher_runs import check_as_command, load
+from reports import finish_outcome
 from schedule import skip_later_searches
 
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.finding_kinds import COMPARED_REQUIREMENTS
 from tidegauge.checker.core.result.meaning import is_for_all_sizes, is_for_any_cluster
-from tidegauge.checker.decide.finish import finish_result
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 
@@ -24,7 +24,7 @@ def _only_proofs(monkeypatch):
 def get_scopes(spec):
     outcome = check_as_command(spec)
     assert outcome.verdict is Verdict.HOLDS
-    assert all(row.is_met for row in finish_result(spec, outcome).requirements if row.name in COMPARED_REQUIREMENTS)
+    assert all(row.is_met for row in finish_outcome(spec, outcome).requirements if row.name in COMPARED_REQUIREMENTS)
     return {verdict.name: verdict._bounds for verdict in outcome.invariants}
 
 

@@ -11,9 +11,9 @@ from source_tree import ROOT
 from whole_documents import list_report
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.constants import find_largest_constant
 from tidegauge.checker.commands.suite.cache_keys import cheap_key
 from tidegauge.checker.core.prove.induction import prove_inductive
-from tidegauge.checker.decide.checks.constants import find_largest_constant
 from tidegauge.checker.decide.proofs.request import choose_proof
 from tidegauge.checker.kafka.bounds_table import LIVENESS
 from tidegauge.checker.kafka.machine.policies import convert_to_machine

@@ -16,14 +16,14 @@ from unjudged import check, check_protocol
 from tidegauge import check as check_from_python
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks import bounded as bounded_check
 from tidegauge.checker.core.result.mutants import mutants_of
 from tidegauge.checker.core.trace import replay
-from tidegauge.checker.decide.checks import bounded as bounded_check
-from tidegauge.checker.decide.methods import induction, sampling
-from tidegauge.checker.decide.methods.known_runs import replay_known_runs
-from tidegauge.checker.decide.methods.learning import LemmaLearning
-from tidegauge.checker.decide.methods.replayer import Replayer
-from tidegauge.checker.decide.plans import budgets, conditions
+from tidegauge.checker.methods import induction, sampling
+from tidegauge.checker.methods.known_runs import replay_known_runs
+from tidegauge.checker.methods.learning import LemmaLearning
+from tidegauge.checker.methods.plans import budgets, conditions
+from tidegauge.checker.methods.replayer import Replayer
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.traits import Traits

@@ -6,15 +6,14 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
-from reports import gate_outcome
+from reports import finish_outcome, gate_outcome
 from typed_edits import WRITES, after, project, redesign
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.command import GATE
+from tidegauge.checker.checks.group import Group
 from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.group import Group
-from tidegauge.checker.decide.command import GATE
-from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
@@ -52,13 +51,13 @@ def test_the_gate_fails_without_any_one_requirement():
     spec = load_spec(project(""))
     outcome = decide(spec)
     assert judge_outcome(spec, outcome) == 0
-    assert [(row.name, row.status) for row in finish_result(spec, outcome).requirements] == [
+    assert [(row.name, row.status) for row in finish_outcome(spec, outcome).requirements] == [
         (r, "shown") for r in Requirement
     ]
     for requirement in Requirement:
         findings = [f for f in outcome._search_findings if (f.kind, f.name) != (FindingKind.FINISHED, requirement)]
         partial_outcome = replace(outcome, _search_findings=tuple(findings))
-        assert [row.name for row in finish_result(spec, partial_outcome).requirements if not row.is_met] == [
+        assert [row.name for row in finish_outcome(spec, partial_outcome).requirements if not row.is_met] == [
             requirement
         ]
         assert judge_outcome(spec, partial_outcome) == 3
@@ -86,7 +85,7 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
     monkeypatch.setattr(Group, "_select_rows", lambda *given: (r for r in select_rows(*given) if r.name not in names))
     spec = load_spec(project(""))
     outcome = decide(spec)
-    assert {row.name for row in finish_result(spec, outcome).requirements if not row.is_met} == expected
+    assert {row.name for row in finish_outcome(spec, outcome).requirements if not row.is_met} == expected
     assert judge_outcome(spec, outcome) == 3
 
 

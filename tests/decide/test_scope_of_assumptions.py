@@ -10,6 +10,10 @@ from typed_edits import CRASHES, JOINS, WRITES, action, after, field, project, r
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.diagnostics import ClusterAssumption
+from tidegauge.checker.checks.machine import MachineCheck
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.answers import Proved
@@ -18,21 +22,18 @@ from tidegauge.checker.core.prove.symbolic import arbitrary
 from tidegauge.checker.core.result.account import Account
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.diagnostics import ClusterAssumption
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods.sizes.assumptions import AssumptionCheck
-from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
-from tidegauge.checker.decide.plans.conclusion import FINDINGS
+from tidegauge.checker.decide.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.kafka.machine.assumptions.ownership import IGNORED_BY_RULES
 from tidegauge.checker.kafka.machine.comparison.cells import reset_value
 from tidegauge.checker.kafka.machine.comparison.pair import declared_name
 from tidegauge.checker.kafka.machine.originals.messages import MESSAGES
 from tidegauge.checker.kafka.machine.originals.rules import RULES
-from tidegauge.checker.kafka.restrictions.design import collect_findings
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.all_sizes import AssumptionCheck
+from tidegauge.checker.review.comparison.design import collect_findings
+from tidegauge.checker.review.comparison.ownership import IGNORED_BY_RULES
+from tidegauge.checker.review.plan import FINDINGS
+from tidegauge.checker.review.shortcuts.erasures import list_shortcuts
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.language import expr as ex
@@ -223,7 +224,7 @@ def warnings_for_a_proof_at(log_size):
     proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
     end = conclusion(spec, OPTIONS)
     # A real proof for all sizes also shows that the original's shortcuts are safe.
-    notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in get_edits(spec).list_shortcuts()))
+    notes = Account(safe_shortcuts=tuple((cut.question, proved._bounds) for cut in list_shortcuts(get_edits(spec))))
     end.main_outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,), _account=notes)
     findings = end.run_plan(FINDINGS).build_outcome()._search_findings
     return tuple(finding for finding in findings if finding.kind not in (FindingKind.EXAMPLE, FindingKind.CHECKED))
@@ -280,7 +281,7 @@ OWNERSHIP = {
 @pytest.mark.parametrize("case", OWNERSHIP)
 def test_ownership_settles_only_what_is_true_at_every_size(case, in_any_cluster, monkeypatch):
     # The report's own comparison, at logs of 32, plays no part here.
-    monkeypatch.setattr("tidegauge.checker.decide.methods.sizes.assumptions.describe_assumptions", lambda _spec: {})
+    monkeypatch.setattr("tidegauge.checker.review.comparison.all_sizes.describe_assumptions", lambda _spec: {})
     edit, expected = OWNERSHIP[case]
     unsettled = comparison(edit, in_any_cluster)._find_unsettled_steps()
     assert {name for step, names in unsettled.items() if step.action.name == "act" for name in names} == expected

@@ -7,12 +7,12 @@ from schedule import conclusion
 from typed_edits import NOTES, after, project
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.machine import MAX_SEARCHED_SIZE
+from tidegauge.checker.checks.rows import Row
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.checks.machine import MAX_SEARCHED_SIZE
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.methods.findings import undone
-from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
+from tidegauge.checker.methods.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.shortcuts import undone
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

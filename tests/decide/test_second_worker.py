@@ -20,11 +20,11 @@ from tidegauge.checker.base.parts import Parts
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.commands.suite import gate
 from tidegauge.checker.decide import ahead
-from tidegauge.checker.decide.methods.findings.stuck_states import find_stuck_state
-from tidegauge.checker.decide.methods.recovery import verify_cached_proof
-from tidegauge.checker.decide.plans.recovery_plans import STUCK_STATE_SEARCH
 from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
+from tidegauge.checker.methods.plans.recovery_plans import STUCK_STATE_SEARCH
+from tidegauge.checker.methods.recovery import verify_cached_proof
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.review.properties.unselected_recovery import find_stuck_state
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.internal.seen import warned_lines
 

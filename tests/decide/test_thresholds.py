@@ -9,9 +9,9 @@ from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.commands.suite import gate, result_cache
-from tidegauge.checker.decide.outcome import thresholds
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.review.thresholds import comparisons
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.language.domains import BOOL, INT
 from tidegauge.model.language.expr import choose, constant, read
@@ -62,7 +62,7 @@ def project(condition):
     ],
 )
 def test_the_line_and_the_bound(condition, line, monkeypatch):
-    monkeypatch.setattr(thresholds, "_WORK_BUDGET", 0)  # no threshold is missed past the budget
+    monkeypatch.setattr(comparisons, "_WORK_BUDGET", 0)  # no threshold is missed past the budget
     found = {name: (each._threshold, each.bound) for name, each in out_of_reach(project(condition)).items()}
     assert found == ({"Low": (f"c.py:{line}", "top")} if line else {})
 
@@ -82,7 +82,7 @@ def test_only_the_sign_of_a_stored_field_is_skipped_past_the_budget(lines, low, 
     project("True")
     text = Path("c.py").read_text().replace("n=Range(0", f"n=Range({low}")
     Path("c.py").write_text(text.replace("def up(state):", "\n        ".join(["def up(state):", *lines])))
-    monkeypatch.setattr(thresholds, "_WORK_BUDGET", 0)
+    monkeypatch.setattr(comparisons, "_WORK_BUDGET", 0)
     announcements = []
     assert bool(out_of_reach(load_spec("c.toml"), announce=lambda: announcements.append(True))) == is_threshold
     assert bool(announcements) == is_threshold
@@ -93,7 +93,7 @@ def test_the_verdict_comes_first_and_ctrl_c_keeps_the_count(monkeypatch):
         raise KeyboardInterrupt
 
     project("state.n <= 2")
-    monkeypatch.setattr(thresholds, "_WORK_BUDGET", 0)
+    monkeypatch.setattr(comparisons, "_WORK_BUDGET", 0)
     monkeypatch.setattr(Spec, "_resized", interrupt)
     ended = tidegauge("check", "c.toml", "--method=search", "--json=out.json")
     explored = json.loads(Path("out.json").read_text())["explored"]

@@ -11,13 +11,14 @@ from typed_edits import COMMITS, action, field, project
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.methods import guessing, induction, learning, sampling, searches, walks
-from tidegauge.checker.decide.methods.ruled_out import rule_out_smaller_bounds
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.rows import Row
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
-from tidegauge.checker.decide.plans import budgets, machine  # noqa: F401  (its rows must read the unpatched group)
+from tidegauge.checker.decide.plans import machine  # noqa: F401  (its rows must read the unpatched group)
+from tidegauge.checker.methods import guessing, induction, learning, sampling, searches, walks
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.methods.ruled_out import rule_out_smaller_bounds
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

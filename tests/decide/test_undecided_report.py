@@ -7,8 +7,8 @@ from typed_edits import project
 
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.verdict import Stopped
-from tidegauge.checker.decide.methods import guessing, learning, walks
-from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.methods import guessing, learning, walks
+from tidegauge.checker.methods.plans import budgets
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

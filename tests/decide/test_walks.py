@@ -12,21 +12,22 @@ from typed_edits import COMMITS, action, project, redesign
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
-from tidegauge.checker.commands.suite.verdict import judge_outcome
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.diagnostics import ClusterSearched
+from tidegauge.checker.checks.machine import MachineCheck
 from tidegauge.checker.core.result.outcome import unfinished
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.diagnostics import ClusterSearched
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods import guessing, induction, learning, sampling, searches
-from tidegauge.checker.decide.methods.sizes import all_sizes_proof, clusters
-from tidegauge.checker.decide.methods.walks import Walks, take_later_turn, take_turn
+from tidegauge.checker.decide.finish import judge_outcome
 from tidegauge.checker.decide.outcome.sizes import _add_size_notes
-from tidegauge.checker.decide.plans import budgets
 from tidegauge.checker.decide.plans.bounded import _CHEAP_LEMMAS_AND_BUGS
 from tidegauge.checker.heuristics.width.search_pass import SearchPass, load_width_kernels
 from tidegauge.checker.kafka.bounds_table import KafkaBounds
+from tidegauge.checker.methods import guessing, induction, larger_ctis, learning, sampling, searches
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.methods.walks import Walks, take_later_turn, take_turn
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.clusters import losses
+from tidegauge.checker.review.code.inspection import inspect_outcome
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import apply, enabled
 
@@ -136,9 +137,9 @@ def test_a_learner_that_looks_for_bugs_keeps_its_proof_for_later():
 @pytest.mark.slow
 def test_a_loss_in_another_cluster_fails_the_gate():
     check, _ = make_check(redesign("replicas-two-majorities"))
-    ran(check, (partial(clusters.search_other_clusters, search_plan=[]), budgets.CLUSTER_WALKS.amount))
+    ran(check, (partial(losses.search_other_clusters, search_plan=[]), budgets.CLUSTER_WALKS.amount))
     outcome = _add_size_notes(check, unfinished((), Stopped.SETTLED), "")
-    result = judge_outcome(check.spec, outcome)
+    result = judge_outcome(check.spec, inspect_outcome(check.spec, outcome))
     assert "--replicas 2 --min-insync 1" in result.objections[0].text
     assert (result.verdict, result.exit_code) == (Verdict.VIOLATED, 1)
 
@@ -161,9 +162,9 @@ OWN_INVARIANT = (
 def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searched_clusters, monkeypatch):
     monkeypatch.setattr(KafkaBounds, "OTHER_CLUSTERS", [(2, 2)])
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
-    monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: has_cti)
+    monkeypatch.setattr(larger_ctis, "has_cti", lambda *_: has_cti)
     check, _ = make_check((*commit_blindly("offset < 0"), *edit))
-    *searches, _note = clusters.search_other_clusters(check, 1, [])
+    *searches, _note = losses.search_other_clusters(check, 1, [])
     assert searches == [*map(ClusterSearched, searched_clusters)]
 
 
@@ -174,9 +175,9 @@ def test_a_cluster_is_skipped_only_if_induction_holds_there(edit, has_cti, searc
 def test_a_cluster_may_need_a_search_although_no_action_is_edited(edit, searched_clusters, monkeypatch):
     monkeypatch.setattr(KafkaBounds, "OTHER_CLUSTERS", [(2, 2)])
     monkeypatch.setattr(MachineCheck, "written_lemmas_suffice", True)
-    monkeypatch.setattr(all_sizes_proof, "has_cti", lambda *_: None)
+    monkeypatch.setattr(larger_ctis, "has_cti", lambda *_: None)
     check, _ = make_check(edit)
-    *searches, _note = clusters.search_other_clusters(check, 1, [])
+    *searches, _note = losses.search_other_clusters(check, 1, [])
     assert searches == [*map(ClusterSearched, searched_clusters)]
 
 

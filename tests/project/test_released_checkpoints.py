@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from checkpoint_identities import blamed, identity_of, named_in, write_released
 from command_line import tidegauge
+from reports import finish_outcome
 from source_tree import ROOT
 
-from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.migrations.checkpoints import as_begun
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.result import result_document
@@ -61,7 +61,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         found, expected = named_in(error), corrections
     else:
         assert bool(outcome.reductions) is name.endswith("reduced")
-        found = results(result_document(finish_result(spec, outcome), {}))
+        found = results(result_document(finish_outcome(spec, outcome), {}))
         expected = results(json.loads(Path(name, "result.json").read_bytes()))
     assert found == expected
     assert marks
@@ -100,7 +100,7 @@ def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name)
     marks = (options.resume / "marks").read_bytes()
     outcome = check(spec, options)
     found, expected = (
-        result_document(finish_result(spec, outcome), {}),
+        result_document(finish_outcome(spec, outcome), {}),
         json.loads(Path(name, "result.json").read_bytes()),
     )
     assert (results(found), found["merged_steps"]) == (results(expected), expected["merged_steps"])

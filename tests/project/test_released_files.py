@@ -16,9 +16,9 @@ from whole_documents import load_differences
 
 from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.verdict import Stopped
-from tidegauge.checker.commands.suite.judgement import require_expectations
 from tidegauge.checker.core.result.outcome import unfinished
 from tidegauge.checker.core.trace.trace_file import load, read_document, render, trace_path
+from tidegauge.checker.decide.judgement import require_expectations
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.study.operations.conform import run_files
 from tidegauge.checker.study.operations.conform.difference_file import difference_document

@@ -10,7 +10,7 @@ from reports import check_report
 from unjudged import check
 
 from tidegauge.checker.base.text import text_of
-from tidegauge.checker.commands.suite.verdict import judge_design
+from tidegauge.checker.commands.suite.verdict import conclude_design
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Placement
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import PROOF
@@ -81,6 +81,6 @@ def test_the_headline_of_a_proof_is_no_pass_while_something_is_open():
     outcome = check(spec, Options(method="auto", workers=1))
     proved = replace(outcome, invariants=tuple(replace(verdict, method=PROOF) for verdict in outcome.invariants))
     with_open = proved._with_findings(Finding(FindingKind.OPEN, "A number is out of reach."))
-    results = (judge_design(spec, result, Options()) for result in (proved, with_open))
+    results = (conclude_design(spec, result, Options()) for result in (proved, with_open))
     headlines = [write_headline(result) for result in results]
     assert ["HOLDS" in headline for headline in headlines] == [True, False]

@@ -1,4 +1,4 @@
-"""Reports only read a finished result."""
+"""Judging only reads a finished check, and reports only read its result."""
 
 import shutil
 from dataclasses import replace
@@ -13,14 +13,16 @@ from unjudged import check
 from tidegauge.checker.commands.suite.gated import Gate
 from tidegauge.checker.core.prove import sat, smt
 from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.decide.finish import judge_outcome
+from tidegauge.checker.kafka.differences import steps
 from tidegauge.checker.kafka.machine.loading.source import MachineSource
-from tidegauge.checker.kafka.restrictions import steps
 from tidegauge.checker.report.check import describe_check
 from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.report.gate_pages.page import write_summary
 from tidegauge.checker.report.gate_pages.review import build_reviews
 from tidegauge.checker.report.layouts.terminal import lay_out
 from tidegauge.checker.report.result import result_document
+from tidegauge.checker.review.code.inspection import inspect_outcome
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.checker.study.spec.source import KafkaSource
@@ -58,17 +60,34 @@ def reports(gated):
     return texts, result_document(result, {}), write_summary(gate, HERE, reviews)
 
 
+def forbid_staging_and_solving(monkeypatch):
+    """Also take away the ways to a staging that is already in memory."""
+    for each in (KafkaSource, UserSource, MachineSource):
+        monkeypatch.setattr(each, "protocol", None)
+    for name in ("pair", "as_written"):
+        monkeypatch.setattr(MachineSource, name, None)
+    for module, name in ((sat, "SatSolver"), (smt, "Solver"), (steps, "compare_steps")):
+        monkeypatch.setattr(module, name, None)
+
+
 @pytest.mark.slow("mechanism", "machine")
 @pytest.mark.parametrize("kind", SPECS)
 def test_no_report_of_a_result_stages_or_solves(kind, monkeypatch):
     outcome = check(spec := spec_of(kind))
     gated = gate_outcome(spec, outcome)
     expected = reports(gate_outcome(spec, replace(outcome, _code_findings=None)))  # as a program may have built it
-    for each in (KafkaSource, UserSource, MachineSource):
-        monkeypatch.setattr(each, "protocol", None)
-    for module, name in ((sat, "SatSolver"), (smt, "Solver"), (steps, "compare_steps")):
-        monkeypatch.setattr(module, name, None)
+    forbid_staging_and_solving(monkeypatch)
     assert reports(gated) == expected
+
+
+@pytest.mark.slow("mechanism", "machine")
+@pytest.mark.parametrize("kind", SPECS)
+def test_judging_neither_stages_nor_solves(kind, monkeypatch):
+    outcome = check(spec := spec_of(kind))
+    expected = gate_outcome(spec, outcome).result
+    inspection = inspect_outcome(spec, outcome)
+    forbid_staging_and_solving(monkeypatch)
+    assert judge_outcome(spec, inspection) == expected
 
 
 def test_the_same_findings_are_compared_with_other_declarations():

@@ -16,6 +16,7 @@ from unjudged import check
 
 from tidegauge.checker.base.observer import SILENT, Forecast, Observer, Progress
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker.checks.checklist import Checklist
 from tidegauge.checker.cli.emit import TraceFolder
 from tidegauge.checker.commands.suite.gate import load_all, run_gate
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
@@ -24,11 +25,10 @@ from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.search.exhaustive import compiled
-from tidegauge.checker.decide.checks.checklist import Checklist
-from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.heuristics.width.search import WidthSearch
+from tidegauge.checker.methods.replayer import Replayer
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.report.console import ProgressLine
 from tidegauge.checker.report.findings import Repository

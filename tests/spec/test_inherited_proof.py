@@ -46,7 +46,7 @@ def test_the_crash_bound_stays_only_if_it_is_needed_and_with_a_warning(text, bou
         raise KeyboardInterrupt
 
     # The claim is settled by then, and its proof is long.
-    monkeypatch.setattr("tidegauge.checker.decide.methods.sizes.proof_setup.symbolic_form", stop)
+    monkeypatch.setattr("tidegauge.checker.decide.sizes.proof_setup.symbolic_form", stop)
     subject, certify = choose_proof(extending(text), True, bounds)
     document = certification_document(finish_certification(certify(subject.changed(bounds), Options(workers=1))))
     assert ("crashes" in document["all_sizes"], len(document["warnings"])) == (is_lifted, warnings)

@@ -10,9 +10,9 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from unjudged import check
 
+from tidegauge.checker.checks.choose_plan import resolve_method
+from tidegauge.checker.checks.command import EXACT
 from tidegauge.checker.core.trace.trace_file import load, trace_path
-from tidegauge.checker.decide.choose_plan import resolve_method
-from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.migrations.merged_steps import allow_merging
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec

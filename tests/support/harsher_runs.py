@@ -13,16 +13,16 @@ from unjudged import check_protocol
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.rows import Row
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods.findings import undone
-from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.kafka.machine.harsher.undoing import UNDOING_BOUNDS
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.methods.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.shortcuts import undone
 from tidegauge.checker.spec import load_spec
 
 TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"

@@ -4,13 +4,16 @@ from dataclasses import replace
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.processes import WorkResult
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.group import Group
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods.findings import dismissals, stuck_states, undone, unstable
-from tidegauge.checker.decide.methods.sizes.clusters import search_other_clusters
-from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.group import Group
+from tidegauge.checker.checks.rows import Row
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.review.clusters import stuck_states
+from tidegauge.checker.review.clusters.losses import search_other_clusters
+from tidegauge.checker.review.comparison import dismissals
+from tidegauge.checker.review.properties import unstable
+from tidegauge.checker.review.shortcuts import undone
 
 
 def ran(check, *methods):

@@ -73,7 +73,5 @@ def certified(text, symbolic=None, diagnose=False, **options):
     spec = file.with_suffix(".toml")
     selected = f"invariants = {names}\n" + 'progress = ["Live"]' * ("always_reachable live" in text)
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\n{selected}\n', encoding="utf-8")
-    with mock.patch(
-        "tidegauge.checker.decide.methods.sizes.proof_setup.symbolic_form", return_value=(form, {"log_size": 1})
-    ):
+    with mock.patch("tidegauge.checker.decide.sizes.proof_setup.symbolic_form", return_value=(form, {"log_size": 1})):
         return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=diagnose)

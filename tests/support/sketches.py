@@ -7,10 +7,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tidegauge.checker.base.observer import SILENT
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.methods.recovery import sample_for_stuck_state
+from tidegauge.checker.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.methods.recovery import sample_for_stuck_state
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

@@ -17,6 +17,7 @@ from records import attempt_for, list_undone
 
 from tidegauge.checker.base.limits import room_for_depth
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.core.prove import inheritance
 from tidegauge.checker.core.prove.all_sizes import formulas as f
 from tidegauge.checker.core.prove.all_sizes.goals import StepContext
@@ -35,7 +36,6 @@ from tidegauge.checker.core.prove.places import is_library_code
 from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.prove.symbolic import arbitrary
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, SMALL, STORAGE
 from tidegauge.checker.options import Options

@@ -9,7 +9,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.commands.new.start import start_machine
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 
 SMALL = "bounds = { log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"

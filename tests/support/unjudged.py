@@ -1,9 +1,9 @@
 """Checks that return what the searches and proofs have found, for tests of those. `tidegauge.checker.run` judges it."""
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.command import EXACT
 from tidegauge.checker.decide.check import decide_exactly
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.decide.stated_bounds import run_bounded_plan
 from tidegauge.checker.options import DEFAULTS
 

@@ -16,6 +16,8 @@ from tidegauge.checker.base.cache import key_of, source_hash
 from tidegauge.checker.base.files import write_text
 from tidegauge.checker.base.observer import Clock
 from tidegauge.checker.base.text import steps_text
+from tidegauge.checker.checks.spec_variants import BOUNDS_ERRORS, derive_spec
+from tidegauge.checker.checks.store import recall, remember
 from tidegauge.checker.commands.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
 from tidegauge.checker.commands.analysis.source_mutants import generate_mutants
 from tidegauge.checker.commands.export.project import DEFAULT_FOLDER
@@ -24,10 +26,8 @@ from tidegauge.checker.core.result.mutants import Mutant
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.trace_file import render
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
-from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS, derive_spec
-from tidegauge.checker.decide.methods.harsher import check_version
 from tidegauge.checker.decide.plans.mutant import MUTANT
-from tidegauge.checker.decide.store import recall, remember
+from tidegauge.checker.methods.harsher import check_version
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.wording import checking

@@ -17,14 +17,15 @@ from tidegauge.checker.base.observer import SILENT, Observer, Stoppable
 from tidegauge.checker.base.processes import WorkResult, processes_for, side_by_side
 from tidegauge.checker.base.stopping import Interruption
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.checks.command import EXACT
 from tidegauge.checker.commands.suite.verdict import attach_judgement, check_design
 from tidegauge.checker.core.result.outcome import Outcome, unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import render
 from tidegauge.checker.decide.check import decide_exactly
-from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.review.comparison.design import with_code_findings
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.internal.seen import snapshot
@@ -83,7 +84,7 @@ def _check_sequentially(
     for index, spec in enumerate(specs):
         observer.spec(f"{index} of {len(specs)} specs done, {spec.name}")
         row = (
-            finish_result(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
+            _make_unfinished_row(spec, Stopped.INTERRUPTED)
             if is_interrupted
             else _check_row(spec, options, observer, check_spec)
         )
@@ -92,11 +93,15 @@ def _check_sequentially(
         yield row
 
 
+def _make_unfinished_row(spec: Spec, stop_reason: Stopped) -> Result:
+    return finish_result(spec, with_code_findings(spec, unfinished(spec.invariants, stop_reason)))
+
+
 def _check_row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -> Result:
     """Check one spec. The traces become text, so that the row can be sent to another process."""
     result = check_spec(spec, options, observer)
     if isinstance(result, Outcome):  # which is not judged
-        result = finish_result(spec, result)
+        result = finish_result(spec, with_code_findings(spec, result))
     outcome = result.outcome
     traces = {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace}
     return replace(result, spec=result.checked_spec, outcome=outcome.without_traces(), traces=traces)
@@ -146,7 +151,7 @@ def _check_in_parallel(
             # A worker that returned no row was either stopped by this process, or died with an exit code.
             stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
             spec = specs[number]
-            rows[number] = result.value or finish_result(spec, unfinished(spec.invariants, stop_reason))
+            rows[number] = result.value or _make_unfinished_row(spec, stop_reason)
             on_row(number, rows[number])
 
     observer.spec(f"0 of {len(specs)} specs done")

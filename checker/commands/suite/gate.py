@@ -36,9 +36,9 @@ from tidegauge.checker.base.shipped_files import shipped_specs
 from tidegauge.checker.base.stopping import Interruption
 from tidegauge.checker.base.text import describe_work_done
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker.checks.command import GATE
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
 from tidegauge.checker.commands.suite.interim_outcome import InterimOutcome
-from tidegauge.checker.commands.suite.judgement import counted, leave_undecided, require_expectations
 from tidegauge.checker.commands.suite.proofs import judge_proof, unproved
 from tidegauge.checker.commands.suite.result_cache import (
     StoredOutcome,
@@ -47,16 +47,18 @@ from tidegauge.checker.commands.suite.result_cache import (
     recall_or_search,
     recalled,
 )
-from tidegauge.checker.commands.suite.unused import without_used
-from tidegauge.checker.commands.suite.verdict import decide_design, judge_outcome
+from tidegauge.checker.commands.suite.verdict import decide_design
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import SKIPPED, InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker.core.trace.trace_file import render, reread
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import GATE
-from tidegauge.checker.kafka.restrictions.design import collect_findings
+from tidegauge.checker.decide.finish import judge_outcome
+from tidegauge.checker.decide.judgement import counted, leave_undecided, require_expectations
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.review.code.inspection import inspect_outcome
+from tidegauge.checker.review.code.unused import without_used
+from tidegauge.checker.review.comparison.design import collect_findings
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.search import Candidate
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation, TidegaugeError
@@ -334,7 +336,7 @@ def _judge_check_result(loaded: Loaded, checked: CheckResult, proof: Finding | N
         failures = leave_undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text)
         return replace(gated, failures=(*failures, proof) if proof else failures)
     outcome = replace(stored.outcome, _scenarios=loaded.scenarios)  # no cache has them
-    result = judge_outcome(spec, outcome, stored.unreduced, proof)
+    result = judge_outcome(spec, inspect_outcome(spec, outcome), stored.unreduced, proof)
     # Replay the counterexamples that were not expected, or that have an unexpected length, for the report.
     unexpected = (
         finding for finding in result.judgements if finding.kind in (FindingKind.VIOLATED, FindingKind.LENGTH)

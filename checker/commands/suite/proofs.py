@@ -18,10 +18,10 @@ from tidegauge.checker.base.files import readable
 from tidegauge.checker.base.observer import Stoppable
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.checks.store import recall, remember
 from tidegauge.checker.commands.suite.cache_keys import cheap_key, content_of
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.meaning import sizes_text
-from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.symbolic import lifted_bounds

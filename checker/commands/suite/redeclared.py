@@ -12,9 +12,11 @@ from dataclasses import replace
 from tidegauge.checker.core.result.difference import Difference
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.core.result.outcome import Outcome
-from tidegauge.checker.decide.methods.findings.examples import find_examples
-from tidegauge.checker.decide.methods.findings.lost_messages import list_undeclared_kinds
-from tidegauge.checker.kafka.restrictions.design import check_durable_declared, find_code_findings, gather_findings
+from tidegauge.checker.review.comparison.design import find_code_findings
+from tidegauge.checker.review.comparison.examples import find_examples
+from tidegauge.checker.review.disk.durable import check_durable_declared
+from tidegauge.checker.review.findings import gather_findings
+from tidegauge.checker.review.network.lost_messages import list_undeclared_kinds
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.keys import DURABLE, RELIABLE
 
@@ -43,7 +45,7 @@ def apply_declarations(spec: Spec, outcome: Outcome, lost_kinds: Collection[str]
     variables = [*dict.fromkeys(caveat.name for caveat in caveats if caveat.kind is FindingKind.KEPT)]
     findings = (*_drop_warnings(code_findings.found, keys), *check_durable_declared(spec, variables))
     # A restriction has no example yet if it was declared at the time.
-    examples = find_examples(spec, gather_findings(spec, outcome))
+    examples = find_examples(spec, gather_findings(spec, replace(outcome, _code_findings=code_findings)))
     return replace(
         outcome,
         _code_findings=replace(code_findings, found=findings),

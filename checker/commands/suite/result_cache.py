@@ -28,20 +28,20 @@ from typing import Final
 
 from tidegauge.checker.base.observer import Stoppable
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.choose_plan import needing_search, resolve_method, tries_all_sizes
+from tidegauge.checker.checks.command import EXACT, GATE
+from tidegauge.checker.checks.store import recall, remember
 from tidegauge.checker.commands.suite.cache_keys import answer_key, content_of, exact_key, is_upgraded
 from tidegauge.checker.commands.suite.layout import read_layout, renumber_lines
 from tidegauge.checker.commands.suite.redeclared import apply_declarations
 from tidegauge.checker.core.result.meaning import line_in_own_file
 from tidegauge.checker.core.result.outcome import Explored, Outcome
 from tidegauge.checker.core.trace.trace_file import render, reread
-from tidegauge.checker.decide.choose_plan import needing_search, resolve_method, tries_all_sizes
-from tidegauge.checker.decide.command import EXACT, GATE
-from tidegauge.checker.decide.methods.findings.lost_messages import list_undeclared_kinds
-from tidegauge.checker.decide.methods.findings.stuck_states import omits_recovery
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
-from tidegauge.checker.decide.store import recall, remember
 from tidegauge.checker.kafka.lowered import lower_for_requirements
 from tidegauge.checker.options import QUICK, SEARCH, Options
+from tidegauge.checker.review.network.lost_messages import list_undeclared_kinds
+from tidegauge.checker.review.properties.unselected_recovery import omits_recovery
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.keys import DURABLE, RELIABLE, RESTRICTS, SCENARIOS, TESTGEN, WITHIN_BOUNDS
 from tidegauge.checker.spec.proof import ALL_SIZES

@@ -13,10 +13,10 @@ from typing import Final
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict, find_worst
+from tidegauge.checker.checks.command import STRETCH
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import STRETCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.choice import traits_of

@@ -11,10 +11,10 @@ from functools import partial
 
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import Verdict, find_worst
+from tidegauge.checker.checks.command import EXACT
 from tidegauge.checker.commands.suite.compare import compare
 from tidegauge.checker.commands.suite.verdict import check_design, decide_design
 from tidegauge.checker.core.result.result import Result, choose_gravest
-from tidegauge.checker.decide.command import EXACT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import ExitCode

@@ -1,6 +1,6 @@
 """Gives the one verdict that `check`, the gate, pytest and the library share. This code is trusted.
 
-`judge_outcome` compares a check with the spec's `[expect]`, as a gate does. The other front ends call `judge_design`,
+A gate calls `judge_outcome` to compare a check with the spec's `[expect]`. The other front ends call `conclude_design`,
 which expects everything to hold. Either gives a `Result`, whose judgements decide the exit code.
 """
 
@@ -11,64 +11,27 @@ from dataclasses import replace
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Verdict, blame_stop
-from tidegauge.checker.commands.suite.judgement import judge, warn_of_idle_actions
-from tidegauge.checker.commands.suite.notices import list_notices
+from tidegauge.checker.checks.command import CHECK, Command
 from tidegauge.checker.commands.suite.proofs import judge_proof
-from tidegauge.checker.commands.suite.unused import unused_by, without_used
-from tidegauge.checker.core.result.finding_kinds import About, Finding, FindingKind
-from tidegauge.checker.core.result.outcome import Explored, Outcome
+from tidegauge.checker.core.result.finding_kinds import About
+from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios, scenario_failure_outcome
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.command import CHECK, Command
-from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.decide.methods.action_coverage import find_running_actions
+from tidegauge.checker.decide.finish import finish_result, judge_outcome
+from tidegauge.checker.methods.action_coverage import find_running_actions
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.code.inspection import inspect_outcome
+from tidegauge.checker.review.code.unused import without_used
+from tidegauge.checker.review.comparison.design import with_code_findings
 from tidegauge.checker.spec import Expectation, Spec
-from tidegauge.checker.spec.choice import traits_of
-from tidegauge.checker.spec.keys import RESTRICTS
 from tidegauge.checker.spec.proof import ALL_SIZES
-
-
-def judge_outcome(
-    spec: Spec, outcome: Outcome, unreduced: Explored | None = None, proof: Finding | None = None
-) -> Result:
-    """Return the result with every finding that has an effect on a pass. `proof` is the one for `[certify]`."""
-    result = finish_result(spec, outcome)
-    judgements = [*judge(spec, outcome, result.findings, unreduced)]
-    if proof:
-        judgements.append(proof)
-    notices = (*list_notices(result), *warn_of_idle_actions(spec, outcome), *unused_by(spec))
-    judgements += (notice._replace(is_tolerated=_is_tolerated(notice, result)) for notice in notices)
-    # The notices explain a failure, but only the table can allow a machine's pass.
-    judgements += (
-        Finding(FindingKind.UNMET, f'The requirement "{row.name}" is {row.status}.', row.name)
-        for row in result.requirements
-        if not row.is_met
-    )
-    result = replace(result, judgements=tuple(dict.fromkeys(judgements)))
-    # A run from a state that was found on disks cannot use every action, and no code of the user's is to blame.
-    if traits_of(spec.protocol_source).has_initial() and not spec.code:
-        return result.omit_judgements(lambda finding: finding.kind is FindingKind.IDLE_ACTION)
-    return result
-
-
-def _is_tolerated(notice: Finding, result: Result) -> bool:
-    # A proof with inferred lemmas has replaced the search that would show whether each action runs. A user's own
-    # protocol cannot opt in through `restricts`, so there an unseen action is always inconclusive.
-    is_own_protocol = not traits_of(result.spec.protocol_source).is_shipped
-    if notice.kind is FindingKind.UNSEEN_ACTION and result.outcome._account.learned and is_own_protocol:
-        return False
-    return notice.kind.needs_restricts and RESTRICTS not in result.spec.document.data
-
-
-# The front ends that compare with no expectation
 
 
 def check_design(spec: Spec, options: Options, observer: Observer, command: Command = CHECK) -> Result:
     """Run the spec's scenarios, check it if they pass, and judge the outcome."""
     scenario_failure = scenario_failure_outcome(spec, run_scenarios(spec))
-    return judge_design(spec, scenario_failure or decide_design(spec, options, observer, command), options)
+    return conclude_design(spec, scenario_failure or decide_design(spec, options, observer, command), options)
 
 
 def decide_design(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
@@ -86,15 +49,18 @@ def decide_design(spec: Spec, options: Options, observer: Observer, command: Com
     return outcome
 
 
-def judge_design(spec: Spec, outcome: Outcome, options: Options) -> Result:
-    """Return the result with its judgements. A mere search for a condition is a question, and gets none."""
+def conclude_design(spec: Spec, outcome: Outcome, options: Options) -> Result:
+    """Do what a pass needs beside the check, and judge the outcome.
+
+    A mere search for a condition is a question, and gets no judgements.
+    """
     is_question = outcome.sought and not outcome.invariants
     if outcome.verdict is Verdict.VIOLATED or is_question or outcome.was_interrupted:
-        return finish_result(spec, outcome)
+        return finish_result(spec, with_code_findings(spec, outcome))
     strict_spec = _expect_all_to_hold(spec)
     # The project's own gate has made the proofs of the shipped specs.
     proof = judge_proof(strict_spec, options) if spec.proof and not spec.section else None
-    result = judge_outcome(strict_spec, outcome, proof=proof)
+    result = judge_outcome(strict_spec, inspect_outcome(strict_spec, outcome), proof=proof)
     if not spec.is_as_written:
         result = _excuse_by_flags(result, options)
     return replace(finish_result(spec, result.outcome), judgements=result.judgements)

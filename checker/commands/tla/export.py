@@ -97,7 +97,7 @@ def _compare_translations(spec: Spec, module: Module) -> bool:
     from tidegauge.checker.core.prove.all_sizes.audit import LARGEST_CONSTANT, LargerBoundsAudit
     from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
     from tidegauge.checker.core.prove.all_sizes.system import System
-    from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+    from tidegauge.checker.decide.sizes.unedited_actions import find_unedited_actions
 
     try:
         # Cap the logs, records and epochs at 4. `System` turns the exported form into formulas for a solver.

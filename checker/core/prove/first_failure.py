@@ -1,7 +1,7 @@
 """Finds counterexamples to induction (CTIs) without running a whole proof.
 
 A CTI is a state in which all claims (lemmas and invariants) hold, with a step that makes one of them false. The state
-may be unreachable, so a CTI only suggests a bug. `rounds.py` uses a CTI to give up early, and `decide/methods/` to
+may be unreachable, so a CTI only suggests a bug. `rounds.py` uses a CTI to give up early, and `methods/` to
 choose bounds for a search. Nothing here proves a claim.
 """
 

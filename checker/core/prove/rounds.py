@@ -8,7 +8,7 @@ module decides which candidates go into which call:
   still unproved gets a second call.
 - `extend_with_learned_lemmas` checks the lemmas that invariant inference proposes, which are not trusted.
 
-The main callers are in `decide/methods/`. Throughout, `goals` are the invariants that the user asked to check. A goal
+The main callers are in `methods/`. Throughout, `goals` are the invariants that the user asked to check. A goal
 is proved if its name is in `certificate.names`.
 """
 

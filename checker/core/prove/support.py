@@ -4,7 +4,7 @@ When induction fails, many claims (lemmas and invariants) are dropped, and most 
 from the goals, and asks SAT which claims they need. Then it asks which claims each step needs to preserve those, and so
 on. A step that breaks a needed claim, even if all claims hold before it, is what the user has to look at.
 
-`decide/methods/` uses the result to explain a failed proof, and `heuristics/learn/` to select lemmas. It proves
+`methods/` uses the result to explain a failed proof, and `heuristics/learn/` to select lemmas. It proves
 nothing.
 
 `_state` is a symbolic state that stands for any state, and its `holds` gives the SAT literal of a condition.

@@ -1,7 +1,7 @@
 """Checks symmetry reduction by searching a protocol both with and without it, for `--symmetry=audit`.
 
 States that differ only in the names of replicas form an orbit. The search with symmetry must store exactly one state of
-each orbit, and the search without symmetry stores them all. `decide/methods/search_statistics.py` calls this after
+each orbit, and the search without symmetry stores them all. `methods/search_statistics.py` calls this after
 the first search. Any disagreement is a bug in the checker.
 """
 

@@ -16,31 +16,31 @@ from typing import Final
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.text import listed
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict, blame_stop
-from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
-from tidegauge.checker.core.result.meaning import is_for_any_cluster
-from tidegauge.checker.core.result.outcome import Outcome, unfinished
-from tidegauge.checker.decide.checks.bounded import CHECK_ENDING_LIMITS
-from tidegauge.checker.decide.checks.diagnostics import (
+from tidegauge.checker.checks.bounded import CHECK_ENDING_LIMITS
+from tidegauge.checker.checks.diagnostics import (
     ClusterProofFailure,
     ClusterSearched,
     ClusterViolated,
     CoveredActions,
     SizeProofFailure,
 )
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.spec_variants import states_cluster
-from tidegauge.checker.decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
-from tidegauge.checker.decide.methods.sizes.standard_invariants import list_standard_verdicts
-from tidegauge.checker.decide.methods.walks import get_model_error
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.partial_results import current_results
+from tidegauge.checker.checks.spec_variants import states_cluster
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
+from tidegauge.checker.core.result.meaning import is_for_any_cluster
+from tidegauge.checker.core.result.outcome import Outcome, unfinished
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
 from tidegauge.checker.decide.outcome.wording import (
     SINGLE_CLUSTER_PREFIX,
     describe_cluster_failure,
-    describe_cluster_violation,
     describe_size_failures,
 )
-from tidegauge.checker.decide.partial_results import current_results
+from tidegauge.checker.decide.sizes.all_sizes_proof import prove_for_all_sizes
+from tidegauge.checker.decide.sizes.standard_invariants import list_standard_verdicts
+from tidegauge.checker.methods.walks import get_model_error
 from tidegauge.checker.options import AUTO, QUICK
+from tidegauge.checker.review.clusters.wording import describe_cluster_violation
 from tidegauge.checker.spec.proof import ALL_SIZES, SIZES
 from tidegauge.model.language.symbolic.terms import REPLICAS_BOUND
 

@@ -2,40 +2,28 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import Final
 
-from tidegauge.checker.base.sampling import flags_text
-from tidegauge.checker.base.text import steps_text
-from tidegauge.checker.core.result.meaning import cluster_text
-from tidegauge.checker.decide.checks.diagnostics import (
+from tidegauge.checker.checks.diagnostics import (
     ClaimsDropped,
     ClusterAssumption,
     ClusterProofFailure,
     ClustersRefused,
     ClusterStepFailed,
-    ClusterViolated,
     HistoryNeeded,
-    PromptRunsSearched,
     ShortcutNeeded,
     SizeProofFailure,
     SizesRefused,
     SizeStepFailed,
     UntranslatableLemma,
 )
-from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.wording import checking
+from tidegauge.checker.core.result.meaning import cluster_text
+from tidegauge.checker.review.clusters.wording import name_action
 from tidegauge.model.errors import InternalError
 
 SINGLE_CLUSTER_PREFIX: Final = "The proof is for one cluster"
 _INDUCTION_FAILS: Final = "No counterexample was found, and the induction for all sizes fails."
-
-
-def name_action(action: str) -> str:
-    """Return an action as its author knows it: `fetch_record (lost response)`, for `fetch_record__lost_response`."""
-    name, _, ending = re.sub(r"__await\d+_[a-z]+", "", action).partition("__")
-    return f"{name} ({ending.replace('_', ' ').strip(' 0123456789')})" if ending else name
 
 
 def describe_size_failures(failures: Sequence[SizeProofFailure]) -> str:
@@ -72,20 +60,3 @@ def describe_cluster_failure(failure: ClusterProofFailure) -> str:
         case ClaimsDropped(reasons):
             return " ".join(f"In other clusters, {name} is not proved: {reason}." for name, reason in reasons.items())
     raise InternalError(f"{failure} has no wording")
-
-
-def describe_cluster_violation(violation: ClusterViolated, spec: Spec) -> str:
-    """Name the violation, and the command that reproduces it."""
-    summary = f"{violation.invariant} is violated in {steps_text(violation.step_count)}"
-    flags = flags_text(dict(violation.bounds))
-    return f"With {cluster_text(*violation.cluster)}, {summary}: `{checking(spec)} {flags}`."
-
-
-def describe_prompt_searches(searches: Sequence[PromptRunsSearched]) -> str:
-    """Say what is known of recovery in prompt runs, which is never proved."""
-    if gap := next((search.gap for search in searches if search.gap), ""):
-        return f"the search of prompt runs gave up, since {gap}"
-    records = max((search.records for search in searches if not search.readings), default=0)
-    extents = [f"up to {records} records"] if records else []
-    extents += (f"with {search.readings}" for search in searches if search.readings)
-    return f"prompt runs were only searched, {' and '.join(extents)}"

@@ -7,10 +7,11 @@
 | The commands `certify` and `lemmas` | the plans in `certify.py` |
 | A mutant of a machine's edit | `mutant.MUTANT` |
 
-`conclusion.py` has what follows in every check: `Recoverability` if that is selected, and then the search for warnings.
+Two phases follow in every check: `recovery_phase.py` if `Recoverability` is selected, and then `review/plan.py`.
 
-A row (`groups/rows.py`) calls a function from `methods/` if all its conditions hold at that moment, and passes it a
-limit on its work (`budgets.py`). A condition is a function, as in `conditions.py`, or a property of the check.
+A row (`checks/rows.py`) calls a method if all its conditions hold at that moment, and passes it a limit on its work. A
+condition is a function of the check, or one of its properties. `methods/plans/` has the budgets, and the conditions
+and nested plans that several plans share.
 
 A plan ends early:
 

@@ -20,9 +20,10 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.rows import Block, EndOfStage, Plan, Row, count_rounds
-from tidegauge.checker.decide.methods import (
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.rows import Block, EndOfStage, Plan, Row, count_rounds
+from tidegauge.checker.decide.announcements import announce_open_invariants, announce_refusal
+from tidegauge.checker.methods import (
     failed_induction,
     induction,
     known_runs,
@@ -32,22 +33,17 @@ from tidegauge.checker.decide.methods import (
     searches,
     walks,
 )
-from tidegauge.checker.decide.methods.early_declarations import (
-    announce_declarations,
-    announce_open_invariants,
-    announce_refusal,
-)
-from tidegauge.checker.decide.methods.failed_induction import is_machine
-from tidegauge.checker.decide.methods.last_counterexample import replay_last_counterexample
-from tidegauge.checker.decide.plans import budgets
-from tidegauge.checker.decide.plans import conditions as c
-from tidegauge.checker.decide.plans.conditions import unless
-from tidegauge.checker.decide.plans.recovery_plans import (
+from tidegauge.checker.methods.failed_induction import is_machine
+from tidegauge.checker.methods.last_counterexample import replay_last_counterexample
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.methods.plans import conditions as c
+from tidegauge.checker.methods.plans.conditions import unless
+from tidegauge.checker.methods.plans.recovery_plans import (
     EARLY_BRIEF_STUCK_SEARCH,
     EARLY_STUCK_SEARCH,
     REPLAY_LAST_STUCK_RUN,
 )
-from tidegauge.checker.decide.plans.shared_rows import (
+from tidegauge.checker.methods.plans.shared_rows import (
     AFFORDABLE_BFS,
     COMPLETE_BFS,
     COVER_ACTIONS,
@@ -67,6 +63,7 @@ from tidegauge.checker.decide.plans.shared_rows import (
     learning_row,
     sampling_row,
 )
+from tidegauge.checker.review.comparison.early_declarations import announce_declarations
 
 #: Samples a model with very many steps and variables, before anything is compiled for a breadth-first search. A vast
 #: model is larger still, as with five replicas, and so starts at smaller bounds. The rows are nested, so that the short

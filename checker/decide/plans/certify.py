@@ -14,11 +14,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.rows import Block, Plan, Row
-from tidegauge.checker.decide.methods import induction, searches
-from tidegauge.checker.decide.plans import budgets
-from tidegauge.checker.decide.plans import conditions as c
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.rows import Block, Plan, Row
 from tidegauge.checker.decide.plans.bounded import (
     LEARN_DEAD_ACTION_LEMMAS,
     RECORD_CTI,
@@ -28,8 +25,11 @@ from tidegauge.checker.decide.plans.bounded import (
     SAMPLE_HUGE_MODEL,
     SAMPLE_SMALLER_BOUNDS,
 )
-from tidegauge.checker.decide.plans.conditions import unless
-from tidegauge.checker.decide.plans.shared_rows import (
+from tidegauge.checker.methods import induction, searches
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.methods.plans import conditions as c
+from tidegauge.checker.methods.plans.conditions import unless
+from tidegauge.checker.methods.plans.shared_rows import (
     COVER_ACTIONS,
     GUESS_AT_LENGTH,
     GUESS_LEMMAS,

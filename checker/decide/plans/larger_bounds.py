@@ -21,12 +21,13 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final
 
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.rows import Plan, Row
-from tidegauge.checker.decide.checks.spec_variants import with_fewest_replicas
-from tidegauge.checker.decide.methods.last_counterexample import load_last_counterexample, replay_last_counterexample
-from tidegauge.checker.decide.methods.sizes import all_sizes_proof, subchecks
-from tidegauge.checker.decide.plans.shared_rows import (
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.rows import Plan, Row
+from tidegauge.checker.checks.spec_variants import with_fewest_replicas
+from tidegauge.checker.decide.sizes import subchecks
+from tidegauge.checker.methods.larger_ctis import specs_with_cti
+from tidegauge.checker.methods.last_counterexample import load_last_counterexample, replay_last_counterexample
+from tidegauge.checker.methods.plans.shared_rows import (
     BRIEF_SAMPLING,
 )
 from tidegauge.checker.spec import Spec
@@ -75,7 +76,7 @@ GROW_WITH_FEWEST_REPLICAS: Final = Row(
     subchecks.sample_fewest_replicas,
     when=[MachineCheck.is_undecided],
     once=True,
-    for_specs=partial(all_sizes_proof.specs_with_cti, set_replicas=with_fewest_replicas),
+    for_specs=partial(specs_with_cti, set_replicas=with_fewest_replicas),
     plan=BRIEF_SAMPLING,
 )
 _GROW_WITH_ALL_REPLICAS: Final = Row(
@@ -83,7 +84,7 @@ _GROW_WITH_ALL_REPLICAS: Final = Row(
     subchecks.run_subcheck,
     when=[has_spare_replicas, MachineCheck.is_undecided],
     once=True,
-    for_specs=all_sizes_proof.specs_with_cti,
+    for_specs=specs_with_cti,
     plan=BRIEF_SAMPLING,
 )
 SAMPLE_GROWING_BOUNDS: Final[Plan] = [GROW_WITH_FEWEST_REPLICAS, _GROW_WITH_ALL_REPLICAS]

@@ -20,56 +20,50 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
-from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
-from tidegauge.checker.core.result.meaning import is_for_any_cluster
-from tidegauge.checker.decide.checks.diagnostics import (
+from tidegauge.checker.checks.diagnostics import (
     ClusterProofFailure,
     HarsherLemmasFound,
     HarsherLossFound,
     HistoryNeeded,
     ShortcutNeeded,
 )
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.rows import Block, EndOfStage, Plan, Row
-from tidegauge.checker.decide.checks.spec_variants import states_cluster, with_fewest_replicas
-from tidegauge.checker.decide.methods import harsher, known_runs, recovery_all_sizes, searches, walks
-from tidegauge.checker.decide.methods.findings.undone import find_harsher_lemmas, look_for_harsher_loss, make_version
-from tidegauge.checker.decide.methods.sizes import (
-    all_sizes_proof,
-    clusters,
-    interim_verdicts,
-    lowered,
-    standard_invariants,
-    subchecks,
-)
-from tidegauge.checker.decide.plans import budgets
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.rows import Block, EndOfStage, Plan, Row
+from tidegauge.checker.checks.spec_variants import with_fewest_replicas
+from tidegauge.checker.core.prove.guesses import NO_AUXILIARIES
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.decide.plans.bounded import BOUNDED, adds_only_variables
-from tidegauge.checker.decide.plans.conditions import (
-    has_other_policy,
-    stuck_state_ends_check,
-    unless,
-    wants_counterexample,
-)
-from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.decide.plans.larger_bounds import (
     REPLAY_LAST_TRACE,
     SAMPLE_GROWING_BOUNDS,
     has_large_constant,
 )
-from tidegauge.checker.decide.plans.recovery_plans import EARLY_BRIEF_STUCK_SEARCH, RECOVERY
-from tidegauge.checker.decide.plans.shared_rows import (
+from tidegauge.checker.decide.sizes import all_sizes_proof, interim_verdicts, standard_invariants, subchecks
+from tidegauge.checker.decide.sizes.any_cluster_proof import prove_for_any_cluster
+from tidegauge.checker.methods import harsher, recovery_all_sizes, searches, walks
+from tidegauge.checker.methods.larger_ctis import has_cti
+from tidegauge.checker.methods.plans import budgets
+from tidegauge.checker.methods.plans.conditions import (
+    has_other_policy,
+    stuck_state_ends_check,
+    unless,
+)
+from tidegauge.checker.methods.plans.harsher import HARSHER_VERSION, IN_ANOTHER_CLUSTER
+from tidegauge.checker.methods.plans.recovery_plans import EARLY_BRIEF_STUCK_SEARCH, RECOVERY
+from tidegauge.checker.methods.plans.shared_rows import (
     COVER_ACTIONS,
     GUESS_AT_LENGTH,
     GUESS_LEMMAS,
     GUESS_WITH_HISTORY,
     INDUCTION,
     INDUCTION_WITH_HISTORY,
-    REPLAY_KNOWN_RUNS,
     REUSE_CACHED_LEMMAS,
     START_LATER_PARTS,
     learning_row,
 )
+from tidegauge.checker.review.clusters.losses import OTHER_CLUSTERS, leaves_other_clusters_open
+from tidegauge.checker.review.shortcuts.undone import find_harsher_lemmas, look_for_harsher_loss, make_version
+from tidegauge.checker.review.thresholds import lowered
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.bounds_table import least_bound_above
 from tidegauge.model.language.recovery import RECOVERABILITY
@@ -98,7 +92,7 @@ def has_walked(check: MachineCheck) -> bool:
 def fails_at_large_bounds(check: MachineCheck) -> bool:
     """A step may break a handwritten lemma at the bounds of the walks. The test has few replicas, to be quick."""
     spec = with_fewest_replicas(next(check.generate_walk_specs()))
-    return all_sizes_proof.has_cti(check.clock, spec, check.edits.actions()) is not False
+    return has_cti(check.clock, spec, check.edits.actions()) is not False
 
 
 def has_failed_for_any_cluster(check: MachineCheck) -> bool:
@@ -179,11 +173,6 @@ def selects_recovery(check: MachineCheck) -> bool:
     return check.recovery is not None
 
 
-def leaves_other_clusters_open(check: MachineCheck) -> bool:
-    """The spec states no cluster, and there is no proof for any cluster."""
-    return not states_cluster(check.spec) and not all(is_for_any_cluster(verdict._bounds) for verdict in check.verdicts)
-
-
 def specs_for_missing_actions(check: MachineCheck) -> Iterator[Spec]:
     """Yield the spec at which to look again for the actions that did not run at the base bounds.
 
@@ -218,7 +207,7 @@ _ALL_SIZES_PROOF: Final = Row(
 )
 _ANY_CLUSTER_PROOF: Final = Row(
     "proof for any cluster",
-    clusters.prove_for_any_cluster,
+    prove_for_any_cluster,
     budget=budgets.ANY_CLUSTER_STEP,
 )
 
@@ -256,21 +245,6 @@ _GUESS_THEN_LEARN: Final[Plan] = [
     learning_row(budgets.THIRD_LEARNING),
 ]
 
-#: A violation in another cluster gives a warning, and changes no verdict. These replays of known counterexamples
-#: precede the walks there.
-_IN_ANOTHER_CLUSTER: Final[Plan] = [
-    REPLAY_KNOWN_RUNS,
-    Row("lagging followers", known_runs.replay_lagging_followers, when=[wants_counterexample]),
-]
-
-#: A worker may rehearse this row, so `ahead.py` lists all that it reads of earlier results.
-OTHER_CLUSTERS: Final = Row(
-    "other clusters",
-    clusters.search_other_clusters,
-    when=[leaves_other_clusters_open],
-    budget=budgets.CLUSTER_WALKS,
-    plan=_IN_ANOTHER_CLUSTER,
-)
 
 # If a stuck state would end the whole check, recovery is decided before other clusters, which change no verdict, and
 # before `_FURTHER_WALKS`.
@@ -299,7 +273,7 @@ _SIDE_QUESTIONS: Final[Plan] = [
 _REPORT_MODEL_ERROR: Final = Row("model error", walks.raise_model_error, when=[MachineCheck.is_undecided])
 
 _WITH_LOWERED_NUMBERS: Final[Plan] = [
-    Row("lowered loss", lowered.search_for_lowered_loss, budget=budgets.FIRST_WALKS, plan=_IN_ANOTHER_CLUSTER),
+    Row("lowered loss", lowered.search_for_lowered_loss, budget=budgets.FIRST_WALKS, plan=IN_ANOTHER_CLUSTER),
     Row(
         "lowered stuck state",
         lowered.search_for_lowered_stuck_state,

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.rows import Block, Plan
-from tidegauge.checker.decide.plans.harsher import STUCK_VERSION
-from tidegauge.checker.decide.plans.shared_rows import BRIEF_SAMPLING, REPLAY_KNOWN_RUNS, SHORT_BFS
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.rows import Block, Plan
+from tidegauge.checker.methods.plans.harsher import STUCK_VERSION
+from tidegauge.checker.methods.plans.shared_rows import BRIEF_SAMPLING, REPLAY_KNOWN_RUNS, SHORT_BFS
 
 MUTANT: Final[Plan] = [
     Block(

@@ -33,7 +33,6 @@ from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.core.result.certify.result import Certification, Claim, Status
 from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import InductiveProof, judged
-from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
 from tidegauge.checker.decide.plans.certify import REFUTATION
 from tidegauge.checker.decide.proofs.claims import (
     add_counterexamples,
@@ -45,6 +44,7 @@ from tidegauge.checker.decide.proofs.claims import (
     update_certification,
     want_no_audit,
 )
+from tidegauge.checker.decide.sizes.proof_setup import start_proof
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.choice import traits_of

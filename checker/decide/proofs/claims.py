@@ -26,6 +26,7 @@ from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.notes import tell_plan
 from tidegauge.checker.base.observer import SILENT, Clock, Observer
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck, has_storable_states
 from tidegauge.checker.core.prove.guesses import PASTE_INSTRUCTION
 from tidegauge.checker.core.prove.induction import InductionCertificate, Reason
 from tidegauge.checker.core.prove.suggestion import Suggestion
@@ -33,14 +34,13 @@ from tidegauge.checker.core.result.certify.diagnosis import counterexample, root
 from tidegauge.checker.core.result.certify.result import Certification, Claim, Status
 from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import Evidence, InductiveProof, judged
-from tidegauge.checker.decide.checks.bounded import BoundedCheck, has_storable_states
-from tidegauge.checker.decide.methods import failed_induction
-from tidegauge.checker.decide.methods.action_coverage import ActionCoverage
-from tidegauge.checker.decide.methods.induction import InductionAttempt
-from tidegauge.checker.decide.methods.learning import learned_lemmas_as_python
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.decide.plans import certify as plans
+from tidegauge.checker.methods import failed_induction
+from tidegauge.checker.methods.action_coverage import ActionCoverage
+from tidegauge.checker.methods.induction import InductionAttempt
+from tidegauge.checker.methods.learning import learned_lemmas_as_python
 from tidegauge.checker.options import QUICK, Options
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, SpecError, UsageError

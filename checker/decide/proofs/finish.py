@@ -10,7 +10,8 @@ from tidegauge.checker.core.result.certify.result import Certification
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import unfinished
 from tidegauge.checker.core.result.result import Result
-from tidegauge.checker.kafka.restrictions.design import collect_findings, gather_findings
+from tidegauge.checker.review.comparison.design import collect_findings
+from tidegauge.checker.review.findings import gather_findings
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.model.language.recovery import RECOVERABILITY
 

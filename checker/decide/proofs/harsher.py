@@ -12,19 +12,19 @@ from dataclasses import replace
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.command import Command
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.spec_variants import list_proved_undoings
 from tidegauge.checker.core.prove.all_sizes.solver import SolverContext, solver_tuning
 from tidegauge.checker.core.result.certify.result import Certification, Status
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.findings import attach_declarations
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.spec_variants import list_proved_undoings
-from tidegauge.checker.decide.command import Command
-from tidegauge.checker.decide.methods.sizes.proof_setup import start_proof
-from tidegauge.checker.decide.plans.conclusion import REFUTATIONS
 from tidegauge.checker.decide.proofs.claims import certify_within_bounds
+from tidegauge.checker.decide.sizes.proof_setup import start_proof
 from tidegauge.checker.kafka.copies import find_edits
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.plan import REFUTATIONS
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 

@@ -17,22 +17,22 @@ from typing import Final
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Clock, Observer
 from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.spec_variants import BOUNDS_ERRORS
 from tidegauge.checker.core.result.certify.round import LemmaRound
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.findings import Findings, attach_declarations
 from tidegauge.checker.core.result.meaning import caveats_of
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.core.result.result import Result
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.spec_variants import BOUNDS_ERRORS
-from tidegauge.checker.decide.methods.action_coverage import is_user_defined
-from tidegauge.checker.decide.methods.guessing import with_all_user_lemmas
-from tidegauge.checker.decide.methods.induction import InductionAttempt, find_dropped_lemmas
-from tidegauge.checker.decide.methods.review import review_failed_proof
 from tidegauge.checker.decide.plans import certify as plans
 from tidegauge.checker.decide.proofs.claims import for_proof
 from tidegauge.checker.decide.proofs.harsher import search_harsher_versions
 from tidegauge.checker.kafka.copies import get_edits
+from tidegauge.checker.methods.action_coverage import is_user_defined
+from tidegauge.checker.methods.guessing import with_all_user_lemmas
+from tidegauge.checker.methods.induction import InductionAttempt, find_dropped_lemmas
+from tidegauge.checker.methods.lemma_review import review_failed_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import COUNTS, SIZES

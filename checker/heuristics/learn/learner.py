@@ -1,6 +1,6 @@
 """The entry point of invariant inference, which looks for the lemmas that make a failed induction succeed.
 
-`decide/methods/learning.py` creates a `Learner` and advances it within a budget. The answer is either candidate
+`methods/learning.py` creates a `Learner` and advances it within a budget. The answer is either candidate
 lemmas, which the caller must still prove, or a trace to a sampled state that violates a goal. The budget counts work
 and not time, so that every run gives the same result.
 

@@ -1,6 +1,6 @@
 """Converts learned lemmas to and from JSON, so that a later check can try them again without learning.
 
-The learner packs its result here, and `decide/methods/` restores it. The stored form refers to state variables and
+The learner packs its result here, and `methods/` restores it. The stored form refers to state variables and
 values by name, so it survives edits to the protocol. It has three keys:
 
 - `nodes` lists expressions, each as its operation and the indices of its arguments, such as `["not", 3]`.

@@ -1,6 +1,6 @@
 """Looks for counterexamples to lemmas or invariants by random walks.
 
-When induction fails, `decide/methods/` uses this to tell a lemma that is really false from a lemma that is only not
+When induction fails, `methods/` uses this to tell a lemma that is really false from a lemma that is only not
 inductive. Finding no trace proves nothing.
 """
 

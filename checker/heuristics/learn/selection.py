@@ -6,7 +6,7 @@ counterexample to induction (CTI). Suppose that in this state a message has an o
 a CTI, all that is false after its step is dropped. This is Houdini, directed by the goals as in Sorcar (Neider and
 others, 2019).
 
-`decide/methods/guessing.py` calls `select_guesses`, and proves the result again, so a mistake here cannot give a wrong
+`methods/guessing.py` calls `select_guesses`, and proves the result again, so a mistake here cannot give a wrong
 verdict. `try_make_inductive` runs the loop above, and `minimise_guesses` then removes what was not needed. The goals
 and handwritten lemmas are the `declared` predicates. An obligation is the claim that one step preserves one predicate
 or guess, or that it has no model error.

@@ -1,6 +1,6 @@
 """Prints learned lemmas as source, which users can paste into their project to skip the learning next time.
 
-`decide/methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
+`methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
 set of interchangeable values, such as the replicas), and the source quantifies over them. It is written in the same
 dialect as the user's file: plain Python, or the explicit dialect, which builds formulas by functions and operators. The
 clause "A is up, or A's `hw` is 0" becomes one of these, with `replica1` for `r`:

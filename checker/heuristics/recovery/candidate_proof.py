@@ -1,6 +1,6 @@
 """An unchecked proof that a protocol can recover once faults stop, in a form that can be stored.
 
-`engine.py` finds such a proof, and `decide/methods/` caches it and has it checked. It consists of lemmas and of plans,
+`engine.py` finds such a proof, and `methods/` caches it and has it checked. It consists of lemmas and of plans,
 which are sequences of fault-free steps that bring a state nearer to recovery. Steps and variables are stored by name,
 so that the proof can be tried again after an edit to the protocol.
 

@@ -1,6 +1,6 @@
 """Best-first width search (Lipovetzky and Geffner, 2017), which finds traces too deep for breadth-first search.
 
-`decide/methods/` uses it to violate invariants, to reach witnesses (conditions that some run should reach), and to see
+`methods/` uses it to violate invariants, to reach witnesses (conditions that some run should reach), and to see
 which actions can run. It discards most states, so finding nothing proves nothing.
 
 States are partitioned by the set of lemmas that are false in them, because more and more lemmas fail on the way to a

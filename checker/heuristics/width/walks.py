@@ -19,7 +19,7 @@ Both phases fail in a design far from Kafka's, such as one that elects by votes.
 runs swamp the saved states, and one election takes more steps than the width search can cover. So its rounds soon give
 way to relays, which watch only the lemmas that are rarely false, and continue from a saved state by further walks.
 
-`decide/methods/walks.py` runs this search. Budgets count states, so a seed always gives the same result.
+`methods/walks.py` runs this search. Budgets count states, so a seed always gives the same result.
 """
 
 from __future__ import annotations

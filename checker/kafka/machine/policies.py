@@ -23,7 +23,6 @@ from tidegauge.checker.kafka.machine.loading.source import (
     read_given_policy,
 )
 from tidegauge.checker.kafka.machine.originals.small import SMALL
-from tidegauge.checker.kafka.restrictions.design import find_code_findings
 from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.proof import ALL_SIZES, CLUSTER
@@ -67,7 +66,7 @@ def convert_to_machine(spec: Spec) -> Spec | None:
 
 
 def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome:
-    """Return the outcome of `machine_spec` as one of the user's `spec`."""
+    """Return the outcome of `machine_spec` as one of the user's `spec`, whose code has yet to be compared."""
     checked_spec = outcome._spec or machine_spec
     bounds = checked_spec.all_bounds()
     shown_spec = replace(spec._resized(bounds), unbounded=checked_spec.unbounded)
@@ -80,7 +79,7 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
     )
     # How a policy differs from Kafka's rules is a question about its own spec, whose declarations answer it.
     findings = (finding for finding in outcome._search_findings if isinstance(finding, Finding))
-    converted = replace(
+    return replace(
         outcome,
         invariants=tuple(verdicts),
         reached=tuple(map(convert_trace, outcome.reached)),
@@ -91,7 +90,6 @@ def convert_outcome(outcome: Outcome, machine_spec: Spec, spec: Spec) -> Outcome
         _search_findings=tuple(findings),
         _code_findings=None,
     )
-    return replace(converted, _code_findings=find_code_findings(spec, converted))
 
 
 def _list_unfinished_work(outcome: Outcome) -> Iterator[InconclusiveReason]:

@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Collection
 from dataclasses import replace
 from typing import Any, Final
 
-from tidegauge.checker.core.result.finding_kinds import COMPARED_REQUIREMENTS, Finding, FindingKind, Requirement
-from tidegauge.checker.kafka.machine.assumptions.shortcuts import Shortcut
+from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind, Requirement
 from tidegauge.checker.kafka.machine.edits import MachineEdits
-from tidegauge.checker.kafka.machine.harsher.unchecked import find_erased_reads
 from tidegauge.checker.kafka.machine.implementation import Implementation
 from tidegauge.checker.kafka.machine.traits import MachineTraits
-from tidegauge.checker.kafka.restrictions.steps import ChangedAssumption
 from tidegauge.checker.migrations.unstamped.visible import replace_symbolic_updates
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.toml_file import Document
 from tidegauge.checker.spec.traits import KeyLocator
-from tidegauge.model.language.protocol import Predicate, Protocol
 
 _NOT_REVIEWED: Final = Finding(
     FindingKind.OPEN,
@@ -32,22 +28,7 @@ _SUITE_WARNING: Final = (
 
 
 class _UnreviewedEdits(MachineEdits):
-    def find_unchecked_parts(self, further_properties: Iterable[Predicate]) -> Iterator[Finding]:
-        yield from find_erased_reads(self._pair, further_properties)
-        if not self.is_unedited:
-            yield _NOT_REVIEWED
-
-    def assumption_changes(self) -> Iterator[ChangedAssumption]:
-        return iter(())
-
-    def list_shortcuts(self) -> Iterator[Shortcut]:
-        return iter(())
-
-    def watch_stability(self, _variant: Protocol, _excused_actions: Collection[str]) -> None:
-        return None
-
-    def analyse_ownership(self, _system: Any, _is_impossible: Any) -> Callable[..., Iterator[Requirement]]:
-        return lambda *_: iter(COMPARED_REQUIREMENTS)
+    unreviewable = _NOT_REVIEWED
 
     def describe_implementation(self) -> Implementation:
         return Implementation(warnings=[_SUITE_WARNING])

@@ -16,6 +16,9 @@ from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.shipped_files import (
     locate_counterexamples,
 )
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.rows import Row as PlanRow
+from tidegauge.checker.checks.store import recall, remember
 from tidegauge.checker.commands.suite.cache_keys import answer_key
 from tidegauge.checker.commands.suite.compare import Comparison, compare
 from tidegauge.checker.core.result.evidence.verdict import Evidence
@@ -23,12 +26,9 @@ from tidegauge.checker.core.result.outcome import Outcome, unfinished
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.core.trace.trace_file import file_name, load_within
 from tidegauge.checker.decide.check import decide_exactly
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.rows import Row as PlanRow
 from tidegauge.checker.decide.finish import finish_result
-from tidegauge.checker.decide.methods.known_runs import evidence_from_traces
-from tidegauge.checker.decide.outcome.bounded import build_replayed_outcome
-from tidegauge.checker.decide.store import recall, remember
+from tidegauge.checker.methods.bounded_outcome import build_replayed_outcome
+from tidegauge.checker.methods.known_runs import evidence_from_traces
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.study.overview.entries import REPLAYABLE

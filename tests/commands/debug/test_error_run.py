@@ -8,9 +8,9 @@ import pytest
 from command_line import schema, tidegauge
 
 from tidegauge.checker.base.verdict import Stopped
+from tidegauge.checker.checks.checklist import show_final_stage
 from tidegauge.checker.commands.export.project import last_counterexample
 from tidegauge.checker.core.result.outcome import unfinished
-from tidegauge.checker.decide.checks.checklist import show_final_stage
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

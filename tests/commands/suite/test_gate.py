@@ -33,10 +33,10 @@ from tidegauge.checker.base.verdict import InconclusiveReason, ReasonKind, Stopp
 from tidegauge.checker.commands.suite import gate as gate_module
 from tidegauge.checker.commands.suite.gate import CheckResult, check_one, load_all, run_gate
 from tidegauge.checker.commands.suite.gated import Gate, GatedSpec
-from tidegauge.checker.commands.suite.judgement import judge
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
+from tidegauge.checker.decide.judgement import judge
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.report.annotations import github_annotations
 from tidegauge.checker.report.findings import Repository

@@ -8,8 +8,8 @@ from command_line import schema, tidegauge
 from tiny_protocols import source
 
 from tidegauge.checker.base.shipped_files import shipped_specs
-from tidegauge.checker.commands.suite.unused import unused_by
 from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.review.code.unused import unused_by
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.search import find_specs

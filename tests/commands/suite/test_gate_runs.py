@@ -37,9 +37,9 @@ import tidegauge.checker.commands.suite.gate
 from tidegauge import model
 from tidegauge.checker.base import cache
 from tidegauge.checker.base.cache import Cache, engine_hash, source_hash
+from tidegauge.checker.checks.store import recall
 from tidegauge.checker.commands.suite.gate import check_one, load_all
 from tidegauge.checker.commands.suite.result_cache import StoredOutcome
-from tidegauge.checker.decide.store import recall
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, find_specs, share

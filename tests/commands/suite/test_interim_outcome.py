@@ -3,10 +3,10 @@
 from dataclasses import replace
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.announcer import Announcer
 from tidegauge.checker.commands.suite import gate
 from tidegauge.checker.commands.suite.interim_outcome import InterimOutcome
 from tidegauge.checker.core.result.outcome import PROOF, InvariantOutcome, unfinished
-from tidegauge.checker.decide.checks.announcer import Announcer
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 

@@ -10,7 +10,7 @@ from schedule import instead_of
 from tidegauge.checker import run
 from tidegauge.checker.base.limits import LimitReached
 from tidegauge.checker.base.verdict import Stopped
-from tidegauge.checker.decide.methods.known_runs import replay_listed_runs
+from tidegauge.checker.methods.known_runs import replay_listed_runs
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -10,7 +10,7 @@ from tidegauge.checker.base import cache
 from tidegauge.checker.base.verdict import Stopped, Verdict
 from tidegauge.checker.commands.suite import cache_keys
 from tidegauge.checker.commands.suite.result_cache import StoredOutcome, keep, recall_pass, recalled
-from tidegauge.checker.commands.suite.verdict import judge_design
+from tidegauge.checker.commands.suite.verdict import conclude_design
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS
@@ -73,7 +73,7 @@ def test_a_check_reuses_the_pass_of_a_gate_without_the_actions_that_the_spec_exp
     project("")
     keep_from_gate(replace(PROVED, never_enabled=("fetch_out_of_range", "write")))
     spec = load("[]")
-    assert judge_design(spec, recall_pass(spec, DEFAULTS), DEFAULTS).outcome.never_enabled == ("write",)
+    assert conclude_design(spec, recall_pass(spec, DEFAULTS), DEFAULTS).outcome.never_enabled == ("write",)
 
 
 @pytest.mark.parametrize("upgraded", ["nothing", "source", "solver"])

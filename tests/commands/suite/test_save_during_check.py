@@ -13,8 +13,8 @@ from tidegauge.checker.base.processes import side_by_side
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.cli import gate as gate_command
 from tidegauge.checker.commands.suite import gate
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import load as loading
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation

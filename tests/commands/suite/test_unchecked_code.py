@@ -10,8 +10,8 @@ from command_line import tidegauge
 from machine_edits import ACKNOWLEDGES, FLAG, NEXT, after, project
 from stalls import BARRED, design
 
-from tidegauge.checker.commands.suite.unused import _find_uncallable_functions, unused_by
 from tidegauge.checker.core.result.finding_kinds import FindingKind
+from tidegauge.checker.review.code.unused import _find_uncallable_functions, unused_by
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import find_specs
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tidegauge.checker.commands.suite.unused import unused_by
+from tidegauge.checker.review.code.unused import unused_by
 from tidegauge.checker.spec import load_spec
 
 DESIGN = """from tidegauge.model.kafka import Feature

@@ -10,8 +10,8 @@ from command_line import elsewhere, schema, tidegauge
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.induction import prove_inductive
-from tidegauge.checker.decide.methods.learning import LemmaLearning
 from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.methods.learning import LemmaLearning
 from tidegauge.checker.spec import load_spec
 
 COUNTERS = """

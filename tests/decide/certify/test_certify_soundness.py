@@ -12,12 +12,12 @@ from unjudged import check_protocol
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.core.prove.rounds import certificates
 from tidegauge.checker.core.result.mutants import mutants_of
-from tidegauge.checker.decide.methods import learning
-from tidegauge.checker.decide.methods.induction import prove_with_certificate
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.decide.proofs.claims import for_proof
 from tidegauge.checker.heuristics.learn.learner import Learner
 from tidegauge.checker.heuristics.learn.lemmas import pack_lemmas
+from tidegauge.checker.methods import learning
+from tidegauge.checker.methods.induction import prove_with_certificate
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelFault

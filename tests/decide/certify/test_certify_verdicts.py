@@ -15,10 +15,10 @@ from tidegauge.checker.commands.suite.proofs import judge_proof
 from tidegauge.checker.core.prove import rounds
 from tidegauge.checker.core.result.certify.result import Status
 from tidegauge.checker.core.result.finding_kinds import FindingKind
-from tidegauge.checker.decide.methods.learning import LemmaLearning
 from tidegauge.checker.decide.proofs import claims
 from tidegauge.checker.decide.proofs.certify import certify
 from tidegauge.checker.decide.proofs.finish import finish_certification
+from tidegauge.checker.methods.learning import LemmaLearning
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError

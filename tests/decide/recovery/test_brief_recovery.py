@@ -8,7 +8,7 @@ from schedule import instead_of, with_budgets
 from typed_edits import project, redesign
 
 from tidegauge.checker.decide.ahead import prove_recovery
-from tidegauge.checker.decide.methods.recovery import try_earlier_proofs
+from tidegauge.checker.methods.recovery import try_earlier_proofs
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

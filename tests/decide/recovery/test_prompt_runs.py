@@ -11,18 +11,18 @@ from typed_edits import project, redesign
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Verdict
+from tidegauge.checker.checks.command import GATE
+from tidegauge.checker.checks.conclusion import Conclusion
+from tidegauge.checker.checks.diagnostics import PromptRunsSearched
+from tidegauge.checker.checks.lowered_verdicts import _overrules
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.core.result.outcome import InvariantOutcome
 from tidegauge.checker.core.trace.settled import SettledStates
-from tidegauge.checker.decide.checks.conclusion import Conclusion
-from tidegauge.checker.decide.checks.diagnostics import PromptRunsSearched
-from tidegauge.checker.decide.command import GATE
 from tidegauge.checker.decide.driver import prepare_conclusion
-from tidegauge.checker.decide.methods.findings.prompt_runs import search_each_version
-from tidegauge.checker.decide.outcome.lowered_runs import _overrules
-from tidegauge.checker.decide.plans.recovery_plans import PROMPT_SEARCH
+from tidegauge.checker.methods.plans.recovery_plans import PROMPT_SEARCH
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.thresholds.prompt_runs import search_each_version
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.unbounded import UNBOUNDED
 from tidegauge.model.errors import UndecidedTraceError

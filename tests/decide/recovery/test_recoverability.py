@@ -11,10 +11,10 @@ from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.prove.recovery_proof import RecoveryNotProved
 from tidegauge.checker.core.trace.blockage import find_point_of_no_return
-from tidegauge.checker.decide.methods import recovery as methods
 from tidegauge.checker.explain.cause import cause_of
 from tidegauge.checker.heuristics.recovery import engine
 from tidegauge.checker.heuristics.recovery.stuck_states import StuckStateFinder
+from tidegauge.checker.methods import recovery as methods
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault, UsageError

@@ -10,7 +10,7 @@ from records import recovery_check_for
 from typed_edits import SMALL, project, redesign
 
 from tidegauge.checker.core.prove.all_sizes.goals import GoalProver
-from tidegauge.checker.decide.methods.recovery import generalise_earlier_proofs
+from tidegauge.checker.methods.recovery import generalise_earlier_proofs
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import InternalError, ModelError
 

@@ -8,9 +8,9 @@ from schedule import ran
 from sketches import planned, recovery_check, text_of
 
 from tidegauge.checker.base.verdict import Verdict
-from tidegauge.checker.decide.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
 from tidegauge.checker.heuristics.recovery.candidate_proof import CandidateProof
 from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, SMALL, STORAGE
+from tidegauge.checker.methods.recovery import sample_for_stuck_state, search_for_proof, try_earlier_proofs
 from tidegauge.checker.migrations.unstamped.source import UNSTAMPED
 
 

@@ -7,8 +7,8 @@ from unjudged import check, check_protocol
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.originals.description import Treatment
-from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import step_text

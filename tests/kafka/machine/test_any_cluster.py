@@ -20,7 +20,7 @@ from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.all_sizes.trees import entry_at
-from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.decide.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.kafka.bounds_table import KafkaBounds
 from tidegauge.checker.kafka.machine.comparison import pair
 from tidegauge.checker.kafka.machine.originals import stamps

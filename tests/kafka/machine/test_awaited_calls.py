@@ -14,7 +14,7 @@ from tidegauge.checker.core.trace import WALK
 from tidegauge.checker.core.trace.compact import replayed
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.originals.description import Treatment
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language.evaluate import evaluate, successors

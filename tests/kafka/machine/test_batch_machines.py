@@ -6,7 +6,7 @@ from typed_edits import project
 
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.system import System
-from tidegauge.checker.kafka.restrictions.edited_steps import EditedSteps, stage_edited_actions
+from tidegauge.checker.kafka.differences.edited_steps import EditedSteps, stage_edited_actions
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.symbolic import symbolic_form
 

@@ -22,10 +22,10 @@ from typed_edits import field
 from tidegauge.checker.core.result.difference import CHANGES
 from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.core.result.meaning import assumption_of
-from tidegauge.checker.kafka.machine.assumptions.changed_assumptions import find_changed_assumptions
 from tidegauge.checker.kafka.machine.comparison.pair import MachinePair
-from tidegauge.checker.kafka.restrictions.design import design_of
-from tidegauge.checker.kafka.restrictions.steps import find_broken_assumptions
+from tidegauge.checker.review.changed_assumption import find_broken_assumptions
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.rules.changed_assumptions import find_changed_assumptions
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 

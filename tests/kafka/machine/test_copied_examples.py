@@ -11,7 +11,7 @@ from harsher_runs import UNDONE, list_kinds, list_violations, run_after_a_pass
 from source_tree import ROOT
 from typed_edits import project
 
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -11,9 +11,11 @@ from typed_edits import ACCEPTS, JOINS, SMALL, WRITES, action, after, field, pro
 
 from tidegauge.checker.core.result.difference import BLOCKS, GUARD, LOST_EFFECT, Difference
 from tidegauge.checker.core.result.findings import Findings
-from tidegauge.checker.decide.methods.findings.examples import find_examples
 from tidegauge.checker.kafka.copies import get_edits
-from tidegauge.checker.kafka.restrictions.design import check_durable_declared, design_of, gather_findings
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.comparison.examples import find_examples
+from tidegauge.checker.review.disk.durable import check_durable_declared
+from tidegauge.checker.review.findings import gather_findings
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 

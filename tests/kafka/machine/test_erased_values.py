@@ -6,7 +6,7 @@ import pytest
 from command_line import tidegauge
 from typed_edits import SMALL, TAKES_OVER, action, after, field, net, project, redesign
 
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

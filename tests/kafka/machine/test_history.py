@@ -12,14 +12,14 @@ from typed_edits import COMMITS, after, field, project, redesign
 
 from tidegauge.checker.base.cache import Cache
 from tidegauge.checker.base.limits import room_for_depth
+from tidegauge.checker.checks.spec_variants import add_auxiliaries
 from tidegauge.checker.core.prove.all_sizes import goals
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.prove.guesses import Auxiliaries
-from tidegauge.checker.decide.checks.spec_variants import add_auxiliaries
-from tidegauge.checker.decide.methods.guessing import guess_single_atoms
 from tidegauge.checker.kafka.machine.proofs import history
+from tidegauge.checker.methods.guessing import guess_single_atoms
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.protocol_source import sized_for_proofs

@@ -4,8 +4,8 @@ import json
 from itertools import takewhile
 
 from tidegauge.checker.base.shipped_files import MACHINE_RUNS
-from tidegauge.checker.decide.methods.known_runs import load_machine_runs, load_shipped_runs
 from tidegauge.checker.kafka.machine.originals.stamps import STAMPED
+from tidegauge.checker.methods.known_runs import load_machine_runs, load_shipped_runs
 
 
 def list_fitting_runs():

@@ -9,12 +9,12 @@ from further_edits import MORE_CHEATS, MORE_HONEST
 from studied_edits import CHEATS, HONEST, RIGHT
 from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project
 
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
-from tidegauge.checker.kafka.machine.assumptions.locality import LocalityChecker, find_non_local_uses
-from tidegauge.checker.kafka.machine.assumptions.party_rules import PartyRules
 from tidegauge.checker.kafka.machine.comparison.pair import declared_name
 from tidegauge.checker.kafka.machine.comparison.relevance import find_relevant_cells
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.knowledge.locality import LocalityChecker, find_non_local_uses
+from tidegauge.checker.review.knowledge.party_rules import PartyRules
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import apply, evaluate, step_text

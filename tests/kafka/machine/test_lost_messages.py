@@ -11,13 +11,13 @@ from typed_edits import NOTES, TAKES_OVER, action, after, field, redesign
 from unjudged import check_protocol
 
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.rows import Row
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.methods.findings import undone
-from tidegauge.checker.decide.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.kafka.machine.harsher.lost_messages import Loss
 from tidegauge.checker.kafka.machine.originals.description import Treatment
+from tidegauge.checker.methods.plans.harsher import HARSHER_VERSION
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.shortcuts import undone
 from tidegauge.model.language.evaluate import evaluate
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

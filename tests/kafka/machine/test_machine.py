@@ -22,7 +22,7 @@ from machine_edits import (
     project,
 )
 
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.show import drawn_step

@@ -22,7 +22,7 @@ from typed_edits import (
 
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.kafka.machine.originals.description import Treatment
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

@@ -12,7 +12,7 @@ from typed_edits import CRASHES, NOTES, action, after, field, net, project, rede
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
-from tidegauge.checker.kafka.restrictions.design import describe_assumptions, design_of
+from tidegauge.checker.review.comparison.design import describe_assumptions, design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.choice import traits_of
 

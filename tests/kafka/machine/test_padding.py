@@ -3,7 +3,7 @@
 import pytest
 from typed_edits import action, after, field, project
 
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

@@ -10,8 +10,8 @@ from unjudged import check
 from tidegauge import Run
 from tidegauge.checker.base.verdict import Verdict
 from tidegauge.checker.core.result.finding_kinds import FindingKind
-from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.lanes import drawn

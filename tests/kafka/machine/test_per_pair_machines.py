@@ -16,10 +16,10 @@ from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.trace import trace_file
 from tidegauge.checker.decide.analyses.scenarios import run_scenarios
-from tidegauge.checker.kafka.machine.assumptions.locality import find_non_local_uses
-from tidegauge.checker.kafka.machine.assumptions.party_rules import PartyRules
-from tidegauge.checker.kafka.restrictions.design import design_of
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.knowledge.locality import find_non_local_uses
+from tidegauge.checker.review.knowledge.party_rules import PartyRules
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.symbolic import symbolic_form

@@ -7,9 +7,9 @@ from harsher_runs import TINY, UNDONE, list_violations, load, run_after_a_pass
 from typed_edits import project
 
 from tidegauge.checker.core.result.finding_kinds import FindingKind
-from tidegauge.checker.decide.plans.conclusion import HARSHER_VERSIONS
 from tidegauge.checker.kafka.machine.originals.description import Treatment
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.plan import HARSHER_VERSIONS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 

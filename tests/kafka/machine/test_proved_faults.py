@@ -11,25 +11,27 @@ from schedule import instead_of, ran, skip_later_searches
 from typed_edits import COPIES, CRASHES, NOTES, after, field, redesign
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.diagnostics import ClusterStepFailed, ShortcutNeeded
+from tidegauge.checker.checks.machine import MachineCheck
+from tidegauge.checker.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.core.prove.all_sizes.finite import EncodingPair
 from tidegauge.checker.core.prove.all_sizes.solver import solver_tuning
 from tidegauge.checker.core.prove.all_sizes.system import System
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.meaning import is_for_any_cluster
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.diagnostics import ClusterStepFailed, ShortcutNeeded
-from tidegauge.checker.decide.checks.machine import MachineCheck
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods import walks
-from tidegauge.checker.decide.methods.findings import undone
-from tidegauge.checker.decide.methods.induction import prove_by_induction
-from tidegauge.checker.decide.methods.sizes.all_sizes_proof import prove_for_all_sizes
-from tidegauge.checker.decide.methods.sizes.clusters import prove_for_any_cluster, search_other_clusters
+from tidegauge.checker.decide.sizes.all_sizes_proof import prove_for_all_sizes
+from tidegauge.checker.decide.sizes.any_cluster_proof import prove_for_any_cluster
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.harsher import symbolic_faults
 from tidegauge.checker.kafka.machine.originals.description import Treatment
+from tidegauge.checker.methods import walks
+from tidegauge.checker.methods.harsher import VersionResult
+from tidegauge.checker.methods.induction import prove_by_induction
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.clusters.losses import search_other_clusters
+from tidegauge.checker.review.shortcuts import undone
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.symbolic import symbolic_form
 from tidegauge.model.errors import ModelError
@@ -144,9 +146,7 @@ def test_that_design_is_violated_in_that_cluster():
 
 
 def test_other_clusters_stay_open_if_no_search_finds_that_run(monkeypatch):
-    monkeypatch.setattr(
-        "tidegauge.checker.decide.methods.sizes.clusters.search_for_loss", lambda *_: undone.VersionResult()
-    )
+    monkeypatch.setattr("tidegauge.checker.review.clusters.losses.search_for_loss", lambda *_: VersionResult())
     check = ran(start_machine_check(COUNTS_IN_ANOTHER_CLUSTER), prove_for_any_cluster)
     assert FindingKind.OPEN in [getattr(result, "kind", None) for result in search_other_clusters(check, 1, [])]
 

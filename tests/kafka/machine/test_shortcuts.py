@@ -17,12 +17,14 @@ from tidegauge.checker.core.prove.answers import Proved
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.prove.symbolic import arbitrary
 from tidegauge.checker.core.result.finding_kinds import FindingKind
-from tidegauge.checker.decide.methods.findings.shortcuts import _list_specs_to_try
-from tidegauge.checker.decide.plans import conclusion
-from tidegauge.checker.kafka.machine.assumptions.shortcuts import outdates_isr_requests
+from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.originals import rules as step_rules
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.methods.plans.shared_rows import INDUCTION
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.plan import FINDINGS
+from tidegauge.checker.review.shortcuts.erasure_checks import _list_specs_to_try
+from tidegauge.checker.review.shortcuts.erasures import list_shortcuts, outdates_isr_requests
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.choice import traits_of
 from tidegauge.checker.spec.symbolic import symbolic_form
@@ -235,8 +237,7 @@ def test_a_shortcut_is_decided_at_the_bounds_of_a_fallback_proof():
 def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypatch):
     own_cache(tmp_path, monkeypatch)
     without_search = [
-        replace(row, plan=[conclusion.INDUCTION]) if getattr(row, "name", "") == "shortcuts" else row
-        for row in conclusion.FINDINGS
+        replace(row, plan=[INDUCTION]) if getattr(row, "name", "") == "shortcuts" else row for row in FINDINGS
     ]
     monkeypatch.setattr("tidegauge.checker.decide.driver.FINDINGS", without_search)
     file = project("", redesign(OUTLIVES_FENCING), TINY)
@@ -259,7 +260,7 @@ def test_an_open_shortcut_fails_the_gate_until_it_is_declared(tmp_path, monkeypa
 def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
     forgets = '    reset(own, "proposal")\n'
     spec = load_spec(project("", (forgets, f"{forgets}    change_isr(state, state.quorum.isr)\n"), TINY))
-    shortcut, _ = traits_of(spec.protocol_source).edits().list_shortcuts()
+    shortcut, _ = list_shortcuts(get_edits(spec))
     assert {states for _, states in shortcut.breaches} == {ex.FALSE}
 
 

@@ -8,7 +8,7 @@ from typed_edits import WRITES, project
 
 from tidegauge.checker.base.cache import IN_USE, Cache
 from tidegauge.checker.core.prove.all_sizes.system import System
-from tidegauge.checker.decide.methods.sizes.unedited_actions import find_unedited_actions
+from tidegauge.checker.decide.sizes.unedited_actions import find_unedited_actions
 from tidegauge.checker.kafka.machine.originals.stamps import SMALL, STAMPED
 from tidegauge.checker.migrations.unstamped.source import UNSTAMPED
 from tidegauge.checker.spec import load_spec

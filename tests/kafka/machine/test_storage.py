@@ -7,16 +7,16 @@ from typed_edits import action, after, field, project
 from unjudged import check_protocol
 
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks.bounded import BoundedCheck
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.meaning import fixes_text
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.methods.walks import Walks
 from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.comparison.pair import run_original
 from tidegauge.checker.kafka.machine.originals.description import Treatment
 from tidegauge.checker.kafka.machine.originals.storage import STORAGE
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.methods.walks import Walks
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SpecError
 

@@ -18,7 +18,7 @@ from typed_edits import SMALL, declare_differences, probes, project, shrink_task
 
 from tidegauge.checker.kafka.machine.comparison.pair import load_original_function
 from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, STAMPED
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.internal.seen import READ

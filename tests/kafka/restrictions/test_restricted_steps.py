@@ -9,8 +9,9 @@ from unjudged import check
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.prove.sat import SatSolver
 from tidegauge.checker.core.result.finding_kinds import FindingKind
-from tidegauge.checker.kafka.restrictions.design import _find_replacements, design_of
-from tidegauge.checker.kafka.restrictions.steps import compare_steps
+from tidegauge.checker.kafka.differences.steps import compare_steps
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.restrictions.differences import find_replacements
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.study.spec.traits import KafkaTraits
 from tidegauge.model.language import Range, action, protocol
@@ -62,7 +63,7 @@ def test_initial_states_may_be_added_but_not_dropped():
 
         return protocol("p", variables={"n": Range(0, 2)}, initial=initial, actions=[go])
 
-    found = [[each.action for each in _find_replacements(starting(last), starting(1), ())] for last in range(3)]
+    found = [[each.action for each in find_replacements(starting(last), starting(1), ())] for last in range(3)]
     assert found == [["start"], [], []]
 
 

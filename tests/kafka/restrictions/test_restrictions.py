@@ -11,7 +11,7 @@ from schedule import run_gate_in_this_process, with_budgets
 from source_tree import ROOT
 
 from tidegauge import Verdict, check
-from tidegauge.checker.kafka.restrictions.design import design_of
+from tidegauge.checker.review.comparison.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, SpecError
 
@@ -289,9 +289,7 @@ def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
 
 @pytest.mark.slow
 def test_certify_searches_the_values_that_it_was_given(monkeypatch):
-    monkeypatch.setattr(
-        "tidegauge.checker.decide.methods.learning.LemmaLearning.goals", []
-    )  # or the proof would succeed
+    monkeypatch.setattr("tidegauge.checker.methods.learning.LemmaLearning.goals", [])  # or the proof would succeed
     Path("spec.toml").write_text('title = "t"\nprotocol = "election.py:design"\ninvariants = ["OneLeader"]\n')
     found = document("certify", "spec.toml", "--set", "margin=1")
     assert (found["search"]["bounds"]["margin"], found["invariants"][0]["status"]) == (1, "not inductive")

@@ -7,7 +7,7 @@ from tidegauge.checker.core.result.difference import BLOCKS, WEAKENS, Difference
 from tidegauge.checker.core.result.finding_kinds import FindingKind
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.meaning import assumption_of
-from tidegauge.checker.kafka.restrictions.design import collect_findings
+from tidegauge.checker.review.comparison.design import collect_findings
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 

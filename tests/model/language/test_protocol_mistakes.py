@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import Final
 
 import pytest
+from reports import finish_outcome
 from unjudged import check
 
-from tidegauge.checker.decide.finish import finish_result
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.headline import write_headline
 from tidegauge.checker.spec import load_spec
@@ -166,7 +166,7 @@ def first_words(folder: Path, text: str) -> str:
     (folder / "lock.py").write_text(text, encoding="utf-8")
     (folder / "lock.toml").write_text(SPEC, encoding="utf-8")
     spec = load_spec(folder / "lock.toml")
-    return write_headline(finish_result(spec, check(spec, Options(symmetry="off", cache=False))))
+    return write_headline(finish_outcome(spec, check(spec, Options(symmetry="off", cache=False))))
 
 
 def test_it_holds_as_it_was_meant(tmp_path: Path) -> None:

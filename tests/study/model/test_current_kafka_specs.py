@@ -10,9 +10,9 @@ from tidegauge.checker.core.result.exercise import with_situations
 from tidegauge.checker.core.result.meaning import assumption_of
 from tidegauge.checker.core.search.exhaustive import ANYWHERE
 from tidegauge.checker.core.trace import replay
-from tidegauge.checker.decide.methods.known_runs import load_shipped_runs
-from tidegauge.checker.decide.methods.replayer import Replayer
 from tidegauge.checker.decide.proofs.certify import certify
+from tidegauge.checker.methods.known_runs import load_shipped_runs
+from tidegauge.checker.methods.replayer import Replayer
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import StaleTraceError, TidegaugeError
 from tidegauge.model.language.evaluate import evaluate, step_text

@@ -12,19 +12,21 @@ from typed_edits import CRASHES, WRITES, action, after, field, greeting, project
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.command import CHECK
+from tidegauge.checker.checks.recovery_check import RecoveryCheck
 from tidegauge.checker.core.prove.answers import RecoveryNotProved
 from tidegauge.checker.core.result.finding_kinds import Finding, FindingKind
 from tidegauge.checker.core.result.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.recovery_check import RecoveryCheck
-from tidegauge.checker.decide.command import CHECK
-from tidegauge.checker.decide.methods import recovery as methods
-from tidegauge.checker.decide.methods.findings import stuck_states
-from tidegauge.checker.decide.methods.findings.lost_messages import make_lossy_check
-from tidegauge.checker.decide.plans.conclusion import FINDINGS, RECOVERY_PHASE
+from tidegauge.checker.decide.plans.recovery_phase import RECOVERY_PHASE
 from tidegauge.checker.kafka.machine.assumptions.fault_model import FaultModel
-from tidegauge.checker.kafka.restrictions.design import design_of, gather_findings
+from tidegauge.checker.methods import recovery as methods
 from tidegauge.checker.options import Options
+from tidegauge.checker.review.comparison.design import design_of
+from tidegauge.checker.review.findings import gather_findings
+from tidegauge.checker.review.network.lost_messages import make_lossy_check
+from tidegauge.checker.review.plan import FINDINGS
+from tidegauge.checker.review.thresholds.longer_logs import search_longer_logs
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import evaluate
@@ -274,9 +276,7 @@ def test_losses_are_sampled_in_longer_logs():
 
 @pytest.mark.slow
 def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):
-    instead_of(
-        monkeypatch, stuck_states.search_longer_logs, lambda *_: None
-    )  # as if the samples without losses had missed it
+    instead_of(monkeypatch, search_longer_logs, lambda *_: None)  # as if the samples without losses had missed it
     found = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "require(len(own.log) < 3)"))).recovery_verdict
     assert found.verdict is Verdict.VIOLATED
     assert [step.action for step in found.trace.steps if step.action.startswith("lose ")] == []

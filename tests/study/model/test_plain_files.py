@@ -11,7 +11,7 @@ from plain_programs import HEAD
 from source_tree import ROOT
 
 from tidegauge.checker.core.result.mutants import Change, mutants_of
-from tidegauge.checker.decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.review.thresholds.comparisons import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.truncation.loading import load_policy

@@ -1,6 +1,6 @@
 """Runs a whole proof for all sizes: a proof at small bounds selects the lemmas, which are then proved without bounds.
 
-`decide/methods/sizes/` drives an `AllSizesAttempt`, and gets a certificate if the proof succeeds. Say that the user
+`decide/sizes/` drives an `AllSizesAttempt`, and gets a certificate if the proof succeeds. Say that the user
 wants the invariant `Durability` (a goal) for logs of any length. The goal and the lemmas are the claims. Each is
 encoded twice: as a `Staged` expression in `protocol`, for logs of a few records, and as a symbolic `Predicate` in
 `system`, where the length is unknown.

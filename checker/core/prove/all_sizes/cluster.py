@@ -3,7 +3,7 @@
 A parameterized proof leaves the number of replicas unknown, which SAT cannot handle. But the premises that imply a goal
 with three or four replicas are a good guess at the premises that z3 needs for any number. The prover uses these
 circuits for that guess, and to find the smallest cluster in which a goal fails. They prove nothing.
-`restrictions/paths.py` also asks them which sizes reach a path condition.
+`differences/paths.py` also asks them which sizes reach a path condition.
 
 The base class encodes a formula node by node in `_circuit`. It reads bounds from `sizes`, and state variables from the
 table `_cells`. A Skolem constant is an unknown that stands for one replica, and differs from all other such constants.

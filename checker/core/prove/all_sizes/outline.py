@@ -1,6 +1,6 @@
 """Digests by which two protocols with unknown bounds are compared, without a solver.
 
-`decide/methods/sizes/` compares a user's edited model with the shipped original. An action with the same digest is
+`decide/sizes/` compares a user's edited model with the shipped original. An action with the same digest is
 unedited, so its translation to formulas need not be checked again. `erasure.py` checks that adding history variables
 leaves the other variables as they were. A digest that missed a difference would make those steps unsound.
 

@@ -1,6 +1,6 @@
 """Tells the user what is left to do after a failed inductive proof.
 
-`decide/methods/review.py` works out which unproved claims (invariants or lemmas) the proof needs, and builds a
+`methods/lemma_review.py` works out which unproved claims (invariants or lemmas) the proof needs, and builds a
 `Review`. This module turns that into text. A false claim is shown with the run that refutes it, and must be corrected.
 A claim that is only not inductive needs a further lemma, and is shown with a step that breaks it:
 

@@ -1,7 +1,7 @@
 """Recognises counterexamples to induction that are plainly unreachable.
 
 A SAT solver may return any state, such as one in which a broker has a message from itself. That tells the user nothing
-about the lemma that is missing, so `decide/methods/review.py` prefers counterexamples that pass these tests.
+about the lemma that is missing, so `methods/lemma_review.py` prefers counterexamples that pass these tests.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Checks liveness properties on the state graph of a complete search. `decide/methods/searches.py` calls this.
+"""Checks liveness properties on the state graph of a complete search. `methods/searches.py` calls this.
 
 There are two kinds of property. The first does not depend on fairness, and asks that its goal stays reachable from
 every state. Its counterexample leads into a trap, a set of states that cannot be left and lacks the goal. The second

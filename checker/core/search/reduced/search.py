@@ -1,6 +1,6 @@
 """Searches a protocol with state-space reductions if that pays off, and presents the result as an ordinary search.
 
-`decide/methods/searches.py` calls `best_search`. Reductions, such as partial-order reduction, must be proved for each
+`methods/searches.py` calls `best_search`. Reductions, such as partial-order reduction, must be proved for each
 protocol, which takes time. So a short search without them, the probe, runs first, and finishes a small protocol.
 
 In a large protocol, the probe may still find traces to violated invariants and to witnesses (conditions that some run

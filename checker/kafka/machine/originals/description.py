@@ -129,7 +129,7 @@ class Treatment(enum.StrEnum):
     # `unchecked.py` leaves it open if the edit touches it.
     OPEN_IF_COPIES_DIFFER = "open if copies differ"
     OPEN_IF_REPLAY_IS_EDITED = "open if replay is edited"
-    # `shortcuts.py`, `locality.py` or `changed_assumptions.py` proves its premise for the copy.
+    # `erasures.py`, `locality.py` or `changed_assumptions.py` proves its premise for the copy.
     PROVED = "proved"
     STATED_IN_VERDICT = "stated in verdict"
     HARMLESS = "harmless"  # one real actor could do the same

@@ -22,7 +22,7 @@ from typing import Final
 
 from tidegauge.checker.base.observer import SILENT, Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict, find_worst
-from tidegauge.checker.decide.methods.replayer import Run
+from tidegauge.checker.methods.replayer import Run
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.study.operations.assess.bugs import EXPANSIONS, TRIGGERS, bugs_of

@@ -26,19 +26,19 @@ from typing import Final
 from tidegauge.checker.base.limits import reason_of
 from tidegauge.checker.base.observer import Observer
 from tidegauge.checker.base.verdict import Stopped, Verdict
+from tidegauge.checker.checks.bounded import BoundedCheck
+from tidegauge.checker.checks.command import VERDICT_ONLY
+from tidegauge.checker.checks.rows import Row
+from tidegauge.checker.checks.store import recall, remember
 from tidegauge.checker.commands.suite.cache_keys import answer_key
 from tidegauge.checker.core.result.outcome import PROOF
 from tidegauge.checker.core.trace import Trace
 from tidegauge.checker.core.trace.compact import run_of
 from tidegauge.checker.core.trace.trace_file import to_document
 from tidegauge.checker.decide.check import decided
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.checks.rows import Row
-from tidegauge.checker.decide.command import VERDICT_ONLY
-from tidegauge.checker.decide.methods.induction import prove_by_induction
-from tidegauge.checker.decide.methods.replayer import Run
 from tidegauge.checker.decide.outcome.bounded import build_bounded_outcome
-from tidegauge.checker.decide.store import recall, remember
+from tidegauge.checker.methods.induction import prove_by_induction
+from tidegauge.checker.methods.replayer import Run
 from tidegauge.checker.options import AUTO, SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.study.operations.assess.replay import Loss, collect_candidate_steps, replayed, stored_runs

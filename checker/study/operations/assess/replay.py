@@ -19,7 +19,7 @@ from tidegauge.checker.base.shipped_files import (
     counterexamples_folder,
 )
 from tidegauge.checker.core.trace import Trace, compact
-from tidegauge.checker.decide.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
+from tidegauge.checker.methods.replayer import Replayer, Run, adapt_to_replicas, drop_needless_steps
 from tidegauge.checker.study.operations.assess.settings import LOSS
 from tidegauge.model.language.protocol import Protocol
 

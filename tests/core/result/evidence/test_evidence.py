@@ -8,14 +8,14 @@ from tiny_protocols import tiny
 
 from tidegauge.checker.base.cache import Cache
 from tidegauge.checker.base.observer import SILENT
+from tidegauge.checker.checks import store
+from tidegauge.checker.checks.bounded import BoundedCheck
 from tidegauge.checker.core.prove.all_sizes.attempt import AllSizesCertificate
 from tidegauge.checker.core.prove.induction import prove_inductive
 from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import ActionsTaken, Exhausted, InductiveProof, Reached, judged
 from tidegauge.checker.core.trace import replay
-from tidegauge.checker.decide import store
-from tidegauge.checker.decide.checks.bounded import BoundedCheck
-from tidegauge.checker.decide.methods.replayer import Replayer
+from tidegauge.checker.methods.replayer import Replayer
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import InternalError

@@ -339,7 +339,7 @@ def test_what_ends_before_the_search_leaves_nothing_to_go_on_with(monkeypatch: p
     def interrupted(*_: object) -> None:
         raise LimitReached(Stopped.INTERRUPTED, "proving symmetry")
 
-    monkeypatch.setattr("tidegauge.checker.decide.methods.searches.symmetry_report", interrupted)
+    monkeypatch.setattr("tidegauge.checker.methods.searches.symmetry_report", interrupted)
     ended = tidegauge(*VIOLATES, "--checkpoint", "kept")
     assert (ended.code, "--resume" in ended.out, Path("kept").exists()) == (3, False, False)
 

@@ -1,6 +1,6 @@
 """Counts how often each action and each condition of its guard is true, over all states of a finished search.
 
-`decide/methods/search_statistics.py` uses this for `--coverage`, with the machine code from `compile/coverage.py`.
+`methods/search_statistics.py` uses this for `--coverage`, with the machine code from `compile/coverage.py`.
 
 Under symmetry, the search stores only one representative of each orbit, the states that differ only in the names of
 replicas. Counting only representatives would be wrong, since the proof of symmetry covers whole guards, and a single

@@ -1,0 +1,1 @@
+"""Finds the edited steps that use what their actor cannot know. `locality.py` has the rules."""
