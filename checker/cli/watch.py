@@ -49,8 +49,8 @@ _SETTLE_SECONDS: Final = 0.02
 _ENGINES: Final = (
     "decide.ahead",
     "decide.chosen_bounds",
-    "decide.methods.searches",
-    "decide.methods.sizes.proof_setup",
+    "decide.sizes.proof_setup",
+    "methods.searches",
     "core.search.compile.native",
     "core.search.explore.breadth_first",
     "core.search.explore.core.search_loop",
@@ -58,7 +58,8 @@ _ENGINES: Final = (
     "core.prove.equivariance",
     "core.prove.prover",
     "core.prove.rounds",
-    "kafka.restrictions.steps",
+    "kafka.differences.steps",
+    "review.unrealistic_steps",
     "heuristics.recovery.engine",
     "heuristics.width.search",
 )

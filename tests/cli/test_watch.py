@@ -15,7 +15,7 @@ from pathlib import Path
 import psutil
 import pytest
 from command_line import own_cache, started, tidegauge
-from source_tree import ROOT
+from source_tree import ROOT, modules
 from typed_edits import COMMITS, JOINS, project
 
 from tidegauge.checker.base.processes import available_cores
@@ -303,3 +303,7 @@ def test_no_process_outlives_it(number, tmp_path, monkeypatch):
         assert session.process.wait() == {signal.SIGINT: 3, signal.SIGKILL: -signal.SIGKILL}[number]
         await_end(family)
     assert "HOLDS" not in Path("log").read_text(encoding="utf-8")
+
+
+def test_each_engine_that_is_loaded_by_its_name_exists():
+    assert [name for name in watch._ENGINES if f"tidegauge.checker.{name}" not in modules()] == []
