@@ -75,7 +75,9 @@ def record_finished(conclusion: Conclusion) -> Iterator[Finding]:
     for method, requirements, conditions in _WORK:
         if not conclusion.has_run(method) and all(condition(conclusion) for condition in conditions):
             unfinished.update(requirements)
-    yield from (Finding(FindingKind.FINISHED, "", name) for name in Requirement if name not in unfinished)
+    # A requirement that the list forgets must not count as done.
+    finished = {name for _, requirements, _ in _WORK for name in requirements} - unfinished
+    yield from (Finding(FindingKind.FINISHED, "", name) for name in Requirement if name in finished)
 
 
 def _note_not_asked(requirement: Requirement, text: str) -> Finding:

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from reports import finish_outcome, gate_outcome
-from typed_edits import WRITES, after, project, redesign
+from typed_edits import SMALL, WRITES, after, project, redesign
 
 from tidegauge.checker.base.observer import SILENT
 from tidegauge.checker.checks.command import GATE
@@ -15,6 +15,7 @@ from tidegauge.checker.checks.group import Group
 from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.decide.check import decided
 from tidegauge.checker.options import Options
+from tidegauge.checker.review import requirements
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -87,6 +88,15 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
     outcome = decide(spec)
     assert {row.name for row in finish_outcome(spec, outcome).requirements if not row.is_met} == expected
     assert judge_outcome(spec, outcome) == 3
+
+
+@pytest.mark.slow
+def test_a_requirement_without_listed_work_stays_open(monkeypatch):
+    work = [entry for entry in requirements._WORK if Requirement.THRESHOLDS not in entry[1]]
+    monkeypatch.setattr(requirements, "_WORK", work)
+    spec = load_spec(project("", spec=f"progress = []\n{SMALL}"))
+    rows = finish_outcome(spec, decide(spec)).requirements
+    assert [row.name for row in rows if not row.is_met] == [Requirement.THRESHOLDS]
 
 
 @pytest.mark.slow

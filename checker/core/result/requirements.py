@@ -17,18 +17,41 @@ from tidegauge.checker.core.result.outcome import Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.keys import DURABLE, RELIABLE
 
+
+class Wording(NamedTuple):
+    """What reports say of a requirement."""
+
+    question: str
+    scope: str  # at which a pass needs it
+
+
 _VERDICTS_SCOPE: Final = "at the sizes and clusters of the invariants' verdict"
-#: The scope at which a pass needs each requirement.
-_SCOPES: Final = {
-    Requirement.PROPERTIES: "at the sizes and clusters that each verdict states",
-    Requirement.RESTRICTIONS: _VERDICTS_SCOPE,
-    Requirement.KNOWLEDGE: _VERDICTS_SCOPE,
-    Requirement.RULES: _VERDICTS_SCOPE,
-    Requirement.SHORTCUTS: f"{_VERDICTS_SCOPE}, and by a search for those that the verdict assumes",
-    Requirement.DISK: f"{_VERDICTS_SCOPE}, and by a search for blocked crashes",
-    Requirement.NETWORK: "with lost messages if recovery is checked, and by a search with one more message",
-    Requirement.THRESHOLDS: "at the bounds of each verdict",
-    Requirement.CLUSTERS: "by a search, unless the proof is for any cluster",
+WORDINGS: Final = {
+    Requirement.PROPERTIES: Wording(
+        "Does each checked property hold?", "at the sizes and clusters that each verdict states"
+    ),
+    Requirement.RESTRICTIONS: Wording("Does the edit keep every step of the original possible?", _VERDICTS_SCOPE),
+    Requirement.KNOWLEDGE: Wording("Does each actor use only what it can know?", _VERDICTS_SCOPE),
+    Requirement.RULES: Wording("Does each step keep to the rules of the model?", _VERDICTS_SCOPE),
+    Requirement.SHORTCUTS: Wording(
+        "Is the edit safe without the original's simplifications?",
+        f"{_VERDICTS_SCOPE}, and by a search for those that the verdict assumes",
+    ),
+    Requirement.DISK: Wording(
+        "Does the edit assume no more of crashes and the disk than the original?",
+        f"{_VERDICTS_SCOPE}, and by a search for blocked crashes",
+    ),
+    Requirement.NETWORK: Wording(
+        "Does the edit cope with lost and further messages?",
+        "with lost messages if recovery is checked, and by a search with one more message",
+    ),
+    Requirement.THRESHOLDS: Wording(
+        "Do the checked sizes reach every number in the edit?", "at the bounds of each verdict"
+    ),
+    Requirement.CLUSTERS: Wording(
+        "Does the design work with other clusters, written as (replicas, min ISR)?",
+        "by a search, unless the proof is for any cluster",
+    ),
 }
 #: The caveats that show a requirement to be broken. Any other caveat about a requirement leaves it open.
 _VIOLATIONS: Final = (FindingKind.UNDECLARED, FindingKind.OTHER_CLUSTER)
@@ -90,8 +113,8 @@ def list_requirements(spec: Spec, outcome: Outcome, findings: Findings) -> list[
         RequirementRow(
             requirement,
             min(statuses[requirement], key=[*Status].index),
-            scope,
+            WORDINGS[requirement].scope,
             findings.text(FindingKind.CHECKED, FindingKind.NOT_ASKED, name=requirement),
         )
-        for requirement, scope in _SCOPES.items()
+        for requirement in Requirement
     ]

@@ -9,22 +9,11 @@ from tidegauge.checker.base.text import Style
 from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.core.result.findings import Findings
 from tidegauge.checker.core.result.meaning import Extent
-from tidegauge.checker.core.result.requirements import RequirementRow, Status
+from tidegauge.checker.core.result.requirements import WORDINGS, RequirementRow, Status
 from tidegauge.checker.core.result.result import Result
 from tidegauge.checker.report.blocks import Block, Cell, Paragraph, Quoting, Table
 from tidegauge.model.language.recovery import RECOVERABILITY
 
-_QUESTIONS: Final = {
-    Requirement.PROPERTIES: "Does each checked property hold?",
-    Requirement.RESTRICTIONS: "Does the edit keep every step of the original possible?",
-    Requirement.KNOWLEDGE: "Does each actor use only what it can know?",
-    Requirement.RULES: "Does each step keep to the rules of the model?",
-    Requirement.SHORTCUTS: "Is the edit safe without the original's simplifications?",
-    Requirement.DISK: "Does the edit assume no more of crashes and the disk than the original?",
-    Requirement.NETWORK: "Does the edit cope with lost and further messages?",
-    Requirement.THRESHOLDS: "Do the checked sizes reach every number in the edit?",
-    Requirement.CLUSTERS: "Does the design work with other clusters, written as (replicas, min ISR)?",
-}
 _ANSWERS: Final = {
     Status.SHOWN: Cell("yes"),
     Status.DECLARED: Cell("yes, except as the spec declares"),
@@ -40,7 +29,7 @@ def answer_questions(result: Result) -> Iterator[Block]:
         "An edit could pass by assuming too much, so the check also asks these questions. The last column has the "
         "proof or search behind each answer. A search may miss a bug."
     )
-    questions = dict(_QUESTIONS)
+    questions = {requirement: wording.question for requirement, wording in WORDINGS.items()}
     if RECOVERABILITY in result.spec.invariants:
         questions[Requirement.PROPERTIES] = "Does each checked property hold, and does a recovery last?"
     rows = [_narrow_scope(result, row) for row in result.requirements]
