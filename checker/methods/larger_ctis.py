@@ -1,4 +1,8 @@
-"""Tests by SAT at which bounds induction fails. Only there can a search find a bug."""
+"""Tests by SAT at which bounds induction fails, since a bug needs a counterexample to induction (CTI).
+
+`specs_with_cti` goes through a fixed series of growing bounds. `has_cti` finds a CTI far sooner than a search finds a
+run, so logs that are too short for a bug under `if offset > 5` are not searched.
+"""
 
 from __future__ import annotations
 

@@ -1,11 +1,8 @@
-"""Proves the invariants for all sizes and, if that fails, chooses the finite bounds at which to look for a bug.
+"""Proves the invariants for all sizes, and lets a search look for a bug whenever a step of that proof fails.
 
 Suppose that a user's `truncate` has a bug under `if offset > 5`. With logs of three records, induction proves the
 invariants. `prove_for_all_sizes` repeats that induction with the log length and similar bounds as unknowns. It fails at
 `truncate`, yields a `SizeStepFailed`, and pauses to run the searches that its caller has supplied.
-
-Those searches get their bounds from `specs_with_cti`, which goes through a fixed series of growing bounds. A bug needs
-a CTI. `has_cti` finds a CTI far sooner than a search finds a run, so logs too short for `offset > 5` are not searched.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Says what a user has changed in a copy of a machine.
 
 The checker compares the copy with its original for three purposes: to reuse the original's proofs, to blame a
-counterexample on an edited line, and to notice an edit that makes an invariant hold only by changing the assumptions,
-for example by forbidding crashes. Both are compared at the spec's bounds, such as logs of 3 records.
+counterexample on an edited line, and to let `review/` notice an edit that makes an invariant hold only by changing the
+assumptions, for example by forbidding crashes. Both are compared at the spec's bounds, such as logs of 3 records.
 
 Most methods only consult one of three objects:
 

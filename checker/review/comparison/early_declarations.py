@@ -1,4 +1,4 @@
-"""Tells a waiting user what is known of an edit, and what to declare or rewrite, before any long proof begins."""
+"""Tells a waiting user what to declare, before any long proof begins."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 An edit can make a property hold without fixing anything. For example, if a commit no longer sets the history variable
 `acknowledged`, then no acknowledged record is ever lost. A spec must declare such an edit.
 
-`pair` has the user's edited copy and the shipped original. `kafka/restrictions` finds the original's steps that the
+`pair` has the user's edited copy and the shipped original. `../restrictions/` finds the original's steps that the
 copy blocks. The rules here are for the steps that the copy takes, including new steps. Each finding has the states from
 which a step would break a rule, as an expression over cells (the scalars of a state). The caller asks SAT whether there
 is such a state, reachable or not.
