@@ -192,7 +192,8 @@ def test_a_pass_says_that_prompt_runs_were_only_searched():
     project("", redesign("timeouts/ask-once-right"), 'restricts = ["propose_expansion"]\nbounds = { replicas = 2 }')
     checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
     assert checked.code == 0
-    assert "prompt" in json.loads(Path("out.json").read_text())["invariants"]["Recoverability"]["remark"]
+    provisos = json.loads(Path("out.json").read_text())["invariants"]["Recoverability"]["provisos"]
+    assert "prompt" in provisos[-1].lower()
 
 
 @pytest.mark.slow
