@@ -8,6 +8,7 @@ import sys
 from collections import Counter
 
 import pytest
+import yaml
 from prover_mutants import mutants
 from source_tree import ROOT
 from tiers import CORE, SHARDS, TARGETS
@@ -96,6 +97,14 @@ def test_the_gate_rotates_with_the_tests(shard, options):
     recipe = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
     calls = [arguments.split() for arguments in re.findall(r"tidegauge gate([^&\n]*)", recipe)]
     assert calls == [options]
+
+
+def test_the_workflow_runs_ci_for_every_shard():
+    workflow = yaml.safe_load((ROOT / ".github/workflows/tests.yml").read_text(encoding="utf-8"))
+    (job,) = workflow["jobs"].values()
+    (step,) = (step for step in job["steps"] if ".ci/run" in step.get("run", ""))
+    assert job["strategy"]["matrix"] == {"shard": [*SHARDS]}
+    assert step["env"] == {"SHARD": "${{ matrix.shard }}"}
 
 
 def test_the_counter_names_a_shard_and_the_core_exists():
