@@ -2,7 +2,7 @@
 
 python benchmarks/deep_bugs.py [--beside CHECKOUT] [--limit SECONDS] [NAME…]
 
-A name is that of a diff in `tests/data/redesigns`. Times are CPU seconds with one worker and an empty cache. The ratio
+A name is that of a diff in `tests/designs`. Times are CPU seconds with one worker and an empty cache. The ratio
 is to a first check of the unedited machine, and its goal for a bug is 2. A run that reaches the limit is `capped`.
 """
 

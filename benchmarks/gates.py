@@ -39,9 +39,18 @@ from redesigns import ROOT, apply_diff
 
 from tidegauge.checker.base.cache import DIRECTORY_VARIABLE
 
-DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
-#: The designs whose recovery is proved only within bounds.
-BOUNDED = ("waiting-handover", "pipelined-appends-fix")
+
+def read_spec(name: str) -> dict[str, list[str]]:
+    description = tomllib.loads((ROOT / f"tests/designs/{name}.toml").read_text(encoding="utf-8"))
+    return tomllib.loads(description.get("spec", ""))
+
+
+#: Right designs with messages that need no written lemma.
+DESIGNS = (
+    *("unchecked-report-fix", "pipelined-appends-fix", "idle-watermark-sync-fix", "authority-to-fail-fix"),
+    *("timed-handover", "waiting-handover", "fetch-sessions-fix"),
+)
+DECLARATIONS = {name: read_spec(name).get("restricts", []) for name in DESIGNS}
 #: The end of a guard, to which a recheck adds a condition that keeps the design right.
 GUARDS = {
     "fetch-sessions-fix": "own.leader_epoch is not None, not own.welcomed",
@@ -68,8 +77,8 @@ def write_project(name: str, python: str) -> None:
 def declare_restrictions(name: str, accepts_bounds: bool = True) -> None:
     spec = Path("mine/machine.toml")
     declaration = f"restricts = {json.dumps(DECLARATIONS[name])}"
-    if accepts_bounds and name in BOUNDED:
-        declaration += '\nwithin_bounds = ["Recoverability"]'
+    if accepts_bounds and (accepted := read_spec(name).get("within_bounds")):
+        declaration += f"\nwithin_bounds = {json.dumps(accepted)}"
     spec.write_text(spec.read_text(encoding="utf-8").replace("restricts = []", declaration), encoding="utf-8")
 
 

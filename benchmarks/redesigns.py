@@ -26,7 +26,7 @@ WITNESS = ROOT / "specs/examples/logless-witness.toml"
 ROUND = "round"
 #: Not timed in the other checkout, which may lack `lemmas` and the history of epochs.
 ONLY_OURS = (ROUND, "history")
-#: The diff under `tests/data/redesigns`, and the exit code. A name that starts with `messages` is for that machine.
+#: The diff under `tests/designs`, and the exit code. A name that starts with `messages` is for that machine.
 CHECKS = {
     "unedited": ("", 0),
     "messages": ("", 0),
@@ -39,9 +39,8 @@ CHECKS = {
 
 
 def apply_diff(text: str, diff: str) -> str:
-    """Apply the hunks for `machine.py`, and leave out any for the spec."""
-    patch = (ROOT / f"tests/data/redesigns/{diff}.diff").read_text(encoding="utf-8")
-    for hunk in re.split(r"(?m)^@@.*\n", patch.partition("--- a/machine.toml")[0])[1:]:
+    patch = (ROOT / f"tests/designs/{diff}.diff").read_text(encoding="utf-8")
+    for hunk in re.split(r"(?m)^@@.*\n", patch)[1:]:
         old, new = ("".join(line[1:] for line in hunk.splitlines(True) if line[0] != sign) for sign in "+-")
         if old not in text:
             sys.exit(f"{diff} does not apply to this machine")

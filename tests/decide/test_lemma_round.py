@@ -287,33 +287,15 @@ def test_a_false_lemma_of_kafkas_names_its_terms():
 
 
 REDESIGNS = {
-    "logless-witness": "bounds = { replicas = 2, losses = 0 }",
     "messages-late-diverging": "",
     "messages-strict-standbys": "",
     "quorum-failover": "bounds = { replicas = 4, losses = 0 }",
 }
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "violated"),
-    [
-        ("logless-witness", "Durability"),
-        ("messages-late-diverging", "Durability"),
-        ("messages-strict-standbys", "Durability"),
-        ("quorum-failover", "Durability"),
-    ],
-)
-def test_the_bug_of_a_redesign_is_found(name, violated):
-    project(name, redesign(f"{name}-bug"), REDESIGNS[name])
-    ended = tidegauge("check", FILE, "--workers=1", allow_memory(5), "--json=-")
-    assert ended.code == 1
-    assert json.loads(ended.out)["invariants"][violated]["verdict"] == "violated"
-
-
 @pytest.mark.outside_ci("messages-strict-standbys", "quorum-failover")
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [*REDESIGNS][1:])  # the witness is a shipped spec
+@pytest.mark.parametrize("name", REDESIGNS)
 def test_the_fix_of_a_redesign_is_proved(name):
     project(name, redesign(f"{name}-proved"), REDESIGNS[name])
     assert lemmas()[0] == 0

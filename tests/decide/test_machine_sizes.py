@@ -330,35 +330,6 @@ def test_a_model_error_at_larger_sizes_is_raised(monkeypatch):
         check_with_liveness(monkeypatch, faulty)
 
 
-#: With the property that each violates.
-WRONG = {
-    "wrong-lag-3": "Durability",
-    "wrong-lag-5": "Durability",
-    "wrong-from-epoch-6": "Durability",
-    "wrong-conditional-limit": "Durability",
-    "wrong-truncate-log-5": "Durability",
-    "wrong-drop-at-most-3": "Durability",
-    "wrong-third-restart": "Durability",
-    "best-log-recovery-bug": "Durability",
-    "best-log-recovery-fix": "Durability",
-    "best-log-recovery-fix-unfenced": "Durability",
-    "diverging-fetch-counts-bug": "Durability",
-    "flush-before-ack-bug": "Durability",
-    "majority-tails-bug": "Durability",
-    "witness-bug": "Recoverability",
-    "witness-fix-stalls": "Recoverability",
-}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", WRONG)
-def test_a_wrong_design_is_violated(name):
-    project("", redesign(name))
-    code, result = check()
-    assert code == 1
-    assert result["invariants"][WRONG[name]]["verdict"] == "violated"
-
-
 @pytest.mark.slow
 def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
     subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.lemma_templates()
@@ -366,32 +337,19 @@ def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
     assert any(atom.negated_source == far_enough for each in subjects for atom in each.atoms)
 
 
-@pytest.mark.slow
-def test_a_limit_of_999_does_not_pass():
-    project("", redesign("wrong-truncate-log-999"))
-    assert gate(SAFETY) in (1, 3)
-
-
-#: With the log size of the proof, or `unbounded`.
-RIGHT = dict.fromkeys(
-    ["log-end", "write-below-min-isr", "controller-shrinks", "flush", "shrink-at-lag-5", "min-999"], "unbounded"
-)
-RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "joinable": "unbounded"}
-RIGHT |= {"commit-several": 3, "joinable-apart": "unbounded"}
-RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
+#: With the log size of the proof, or `unbounded`. The corpus has the results of the other right designs.
+RIGHT = {"right-commit-several": 3, "right-joinable-apart": "unbounded"}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
 #: What only a search or a proof finds, so that `gate` does not declare it by itself.
 FURTHER_DECLARATIONS = {
-    "right-controller-shrinks": ["evict:undoes-recovery"],
     # This shortcut is unproved. The design also assumes that its use of the witness cannot fail, as a third party.
     "witness-fix": ["leader_replays_partition:replicas.proposal"],
 }
 
 
-@pytest.mark.outside_ci(except_for=["right-write-below-min-isr", "right-commit-several", "flush-before-ack-fix"])
+@pytest.mark.outside_ci(except_for=["right-commit-several", "flush-before-ack-fix"])
 @pytest.mark.slow
 @pytest.mark.parametrize("name", RIGHT)
-@pytest.mark.required("right-controller-shrinks")
 def test_a_right_design_passes_the_gate(name):
     project("", redesign(name))
     _, result = check()

@@ -135,12 +135,6 @@ def test_a_small_parameter_shows_the_stall():
 
 
 @pytest.mark.slow
-def test_other_clusters_are_searched_above_the_numbers_of_the_edit():
-    project("", redesign("backlog-in-a-larger-cluster"), "progress = []")
-    assert run_gate()[:2] == (1, {"other clusters": "violated"})
-
-
-@pytest.mark.slow
 def test_declarations_are_asked_for_before_the_proof_for_all_sizes():
     file = project("", after(WRITES, "require(own.high_watermark == len(own.log))"), "progress = []")
     ended = tidegauge("check", str(file), "--workers=1", "--verbose")

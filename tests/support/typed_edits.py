@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 from textwrap import dedent
 
-from source_tree import ROOT
+from corpus import FOLDER
 
 from tidegauge.checker.commands.new.start import start_machine
 from tidegauge.checker.kafka.copies import get_edits
@@ -40,8 +40,8 @@ def declare_differences(file):
 
 
 def redesign(name):
-    """The hunks of `tests/data/redesigns/NAME.diff`."""
-    text = (ROOT / f"tests/data/redesigns/{name}.diff").read_text(encoding="utf-8")
+    """The hunks of `tests/designs/NAME.diff`."""
+    text = (FOLDER / f"{name}.diff").read_text(encoding="utf-8")
     hunks = re.split(r"(?m)^@@.*\n", text)[1:]
     return tuple(
         "".join(line[1:] for line in each.splitlines(True) if line[0] != sign) for each in hunks for sign in "+-"

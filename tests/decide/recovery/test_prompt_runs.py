@@ -171,23 +171,6 @@ def test_a_long_timer_that_cannot_be_lowered_is_left_open():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "violated"),
-    [
-        ("snapshot-wrong", "Recoverability"),
-        ("ask-once-wrong", "Recoverability"),
-        ("offload-wrong", "OffloadedObjectExists"),
-    ],
-)
-def test_a_wrong_design_is_violated(name, violated):
-    project("", redesign(f"timeouts/{name}"))
-    checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")
-    assert checked.code == 1
-    verdicts = json.loads(Path("out.json").read_text())["invariants"]
-    assert [name for name, each in verdicts.items() if each["verdict"] == "violated"] == [violated]
-
-
-@pytest.mark.slow
 def test_a_pass_says_that_prompt_runs_were_only_searched():
     project("", redesign("timeouts/ask-once-right"), 'restricts = ["propose_expansion"]\nbounds = { replicas = 2 }')
     checked = tidegauge("check", "mine", "--workers=1", "--json=out.json")

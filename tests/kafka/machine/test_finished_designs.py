@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from corpus import describe_design
 from harmless_edits import by_broker
 from schedule import logged_rows
-from source_tree import ROOT
 from typed_edits import SMALL, project, redesign
 
 from tidegauge.checker.spec import load_spec
@@ -16,8 +16,12 @@ from tidegauge.model.language.recovery import recovery_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-DECLARATIONS = tomllib.loads((ROOT / "tests/data/redesigns/declarations.toml").read_text(encoding="utf-8"))
-BOUNDED = "waiting-handover", "pipelined-appends-fix"
+WITH_MESSAGES = (
+    *("unchecked-report-fix", "pipelined-appends-fix", "idle-watermark-sync-fix", "authority-to-fail-fix"),
+    *("timed-handover", "waiting-handover", "fetch-sessions-fix"),
+)
+SPECS = {name: tomllib.loads(describe_design(name).get("spec", "")) for name in WITH_MESSAGES}
+DECLARATIONS = {name: spec.get("restricts", []) for name, spec in SPECS.items()}
 
 
 @pytest.mark.outside_ci(except_for=["timed-handover", "fetch-sessions-fix"])
@@ -36,7 +40,7 @@ def test_a_right_design_needs_one_check_and_its_declarations(name, monkeypatch):
         assert f"{invariant} holds, proved for all sizes" in checked.unwrapped
     before_verdict, _, _ = checked.err.partition("Recoverability is proved")
     assert {row[0] for row in logged_rows(before_verdict)}.isdisjoint(["other clusters", "without shortcuts"])
-    accepted = ["Recoverability"] * (name in BOUNDED)
+    accepted = SPECS[name].get("within_bounds", [])
     declarations = f"restricts = {json.dumps(DECLARATIONS[name])}\nwithin_bounds = {json.dumps(accepted)}"
     spec.write_text(template.replace("restricts = []", declarations))
     gated = tidegauge("gate", "mine", "--json=-")

@@ -318,7 +318,7 @@ def test_the_advice_for_a_read_of_a_third_party_is_a_further_action(line, is_rem
 
 # Seven designs
 
-RUNS = tomllib.loads((ROOT / "tests/data/redesigns/pairs-runs.toml").read_text(encoding="utf-8"))
+RUNS = tomllib.loads((ROOT / "tests/data/pairs-runs.toml").read_text(encoding="utf-8"))
 DECLARED = {
     "late-response": {"fetch_record"},
     "late-truncation": {"ask_and_truncate"},
@@ -347,12 +347,6 @@ def test_a_fix_needs_at_most_two_declarations(name):
 def test_a_stored_run_shows_the_bug(name):
     scenario = f"[scenarios.loss]\nsteps = {json.dumps(RUNS[name]['steps'])}"
     assert RUNS[name]["violates"] in violated(f"pairs-{name}-bug", scenario)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", DECLARED)
-def test_a_check_finds_the_bug(name):
-    assert violated(f"pairs-{name}-bug", "")
 
 
 # The shipped example
