@@ -33,8 +33,10 @@ class Inspection(NamedTuple):
 def inspect_outcome(spec: Spec, outcome: Outcome) -> Inspection:
     outcome = with_code_findings(spec, outcome)
     further_findings = (*_inspect_proof_bounds(spec, outcome), *_list_ambiguities(spec))
-    restricted_actions = traits_of(spec.protocol_source).restricted_actions() if outcome.explored.complete else ()
-    return Inspection(outcome, further_findings, (*unused_by(spec),), (*restricted_actions,))
+    restricted_actions: tuple[str, ...] = ()
+    if outcome.explored.complete:
+        restricted_actions = tuple(traits_of(spec.protocol_source).restricted_actions())
+    return Inspection(outcome, further_findings, tuple(unused_by(spec)), restricted_actions)
 
 
 def _list_ambiguities(spec: Spec) -> Iterator[Finding]:

@@ -53,7 +53,7 @@ from tidegauge.checker.kafka.machine.originals.rules import (
     keeps_isr_requests,
     remembers_fenced_members,
 )
-from tidegauge.checker.review.changed_assumption import find_broken_assumptions
+from tidegauge.checker.review.changed_assumption import ChangedAssumption, find_broken_assumptions
 from tidegauge.checker.review.rules.changed_assumptions import find_changed_assumptions
 from tidegauge.checker.review.unrealistic_steps import list_changed_assumptions
 from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
@@ -145,7 +145,9 @@ def list_shortcuts(edits: MachineEdits) -> Iterator[Shortcut]:
     """Yield the checks that the copy neither erases a valid ISR request nor reads an erased announcement."""
     if edits.unreviewable:
         return
-    findings = list_changed_assumptions(edits) if _may_drop_request(edits.source, edits.pair) else ()
+    findings: Sequence[ChangedAssumption] = ()
+    if _may_drop_request(edits.source, edits.pair):
+        findings = list_changed_assumptions(edits)
     candidates = (finding for finding in findings if finding.variable == "replicas.proposal")
     breaches = find_broken_assumptions(edits.pair.copy, candidates)
     suspects = [difference.action for difference in breaches if difference.rule == DROPS_REQUEST]
