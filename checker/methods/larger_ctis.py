@@ -21,7 +21,7 @@ from tidegauge.model.language.evaluate import evaluate
 
 
 def specs_with_cti(check: MachineCheck, set_replicas: Callable[[Spec], Spec] = lambda spec: spec) -> Iterator[Spec]:
-    """Yield the spec at each of the growing bounds at which induction fails.
+    """Yield the spec at each of the growing bounds at which induction fails, or has failed at smaller ones.
 
     Go on after the first, since a CTI may be reachable only at larger bounds. `set_replicas` chooses the number of
     replicas for the test of induction. The yielded specs keep their own number.
