@@ -1,4 +1,4 @@
-"""The manual's references of commands and of public names, written from the help and the docstrings."""
+"""The manual's references of public names, written from their docstrings."""
 
 from __future__ import annotations
 
@@ -9,13 +9,10 @@ from collections.abc import Iterator
 from importlib import import_module
 from typing import Any, Final
 
-import click
 from source_tree import ROOT
 
-from tidegauge.checker.cli.application import application
 from tidegauge.model.language.marks import PredicateFunction
 
-HELP_WIDTH: Final = 100
 #: The public modules.
 MODULES: Final = (
     "tidegauge.model.plain",
@@ -56,14 +53,6 @@ WITHOUT_SIGNATURE: Final = ("Struct", "Variant")
 DESCRIPTIONS: Final = {
     "NAMED_VARIANTS": "The shipped variants of the Kafka model by name, such as `published/kip-101`.",
 }
-
-
-def describe_commands() -> str:
-    """Return the help that lists the commands, at a width that does not depend on the terminal."""
-    context = click.Context(application, info_name="tidegauge", **application.context_settings)
-    formatter = click.HelpFormatter(width=HELP_WIDTH)
-    application.format_help(context, formatter)
-    return f"```text\n{formatter.getvalue().rstrip()}\n```\n"
 
 
 def describe_names(page: str) -> str:

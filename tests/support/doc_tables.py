@@ -6,7 +6,7 @@ from dataclasses import fields
 from functools import partial
 
 from command_line import tidegauge
-from doc_references import describe_commands, describe_names
+from doc_references import describe_names
 from pages import with_sources
 from source_tree import ROOT
 
@@ -18,7 +18,6 @@ from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
 from tidegauge.model.study.releases import RE_ELECTION, RELEASES
 
 PAGES = (
-    "docs/commands.md",
     "docs/names.md",
     "docs/study/names.md",
     "docs/study/kafka-model.md",
@@ -321,7 +320,7 @@ MAKERS = (
 
 def regenerated(name):
     makers = {maker.__name__: maker for maker in MAKERS}
-    makers |= {"commands": describe_commands, "names": partial(describe_names, name)}
+    makers |= {"names": partial(describe_names, name)}
     makers |= {name.replace("-", "_"): partial(loss, bug) for name, bug in BUGS.items()}
     text = BLOCK.sub(lambda block: f"{block[1]}{makers[block[2]]()}\n", (ROOT / name).read_text(encoding="utf-8"))
     return with_sources(text)
