@@ -13,6 +13,7 @@ from tidegauge.checker.checks.conclusion import Conclusion
 from tidegauge.checker.checks.rows import Condition, Plan, Row
 from tidegauge.checker.core.result.finding_kinds import COMPARED_REQUIREMENTS, Finding, FindingKind, Requirement
 from tidegauge.checker.core.result.meaning import is_for_all_sizes, is_for_any_cluster
+from tidegauge.checker.methods.plans.conditions import unless
 from tidegauge.checker.review.clusters import stuck_states
 from tidegauge.checker.review.comparison import fixed_bounds
 from tidegauge.checker.review.conditions import (
@@ -27,7 +28,7 @@ from tidegauge.checker.review.disk import blocked_crash
 from tidegauge.checker.review.network import lost_messages, waiting_calls
 from tidegauge.checker.review.properties import bounded_verdicts, unstable
 from tidegauge.checker.review.shortcuts import erasure_checks, undone
-from tidegauge.checker.review.thresholds import longer_logs, recovery_thresholds
+from tidegauge.checker.review.thresholds import longer_logs, prompt_runs, recovery_thresholds
 
 #: Methods of the last two phases, each with the requirements that need it, and the conditions under which they do.
 _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]] = (
@@ -40,6 +41,16 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
         [Requirement.NETWORK],
         [recovery_holds, lost_messages.assumes_reliable_messages],
     ),
+    (
+        lost_messages.search_longer_logs,
+        [Requirement.NETWORK],
+        [
+            recovery_holds,
+            lost_messages.assumes_reliable_messages,
+            has_open_bounds,
+            unless(lost_messages.is_settled_with_lost_messages),
+        ],
+    ),
     (undone.check_without_shortcuts, [Requirement.NETWORK], [needs_harsher_versions, undone.limits_messages]),
     (undone.check_without_shortcuts, [Requirement.SHORTCUTS], [needs_harsher_versions]),
     (unstable.find_disturbing_steps, [Requirement.PROPERTIES], [needs_harsher_versions, recovery_holds]),
@@ -49,6 +60,12 @@ _WORK: Final[Sequence[tuple[object, Sequence[Requirement], Sequence[Condition]]]
         [needs_harsher_versions, recovery_holds, stuck_states.asks_for_any_cluster],
     ),
     (longer_logs.search_longer_logs, [Requirement.THRESHOLDS], [recovery_holds_within_bounds, has_open_bounds]),
+    (prompt_runs.search_each_version, [Requirement.THRESHOLDS], [recovery_holds, prompt_runs.has_prompt_runs]),
+    (
+        prompt_runs.search_longer_logs,
+        [Requirement.THRESHOLDS],
+        [recovery_holds, unless(recovery_holds_within_bounds), prompt_runs.has_prompt_runs, has_open_bounds],
+    ),
     (recovery_thresholds.check_thresholds, [Requirement.THRESHOLDS], [recovery_holds]),
     (bounded_verdicts.mark_bounded_verdicts, [Requirement.PROPERTIES], [bounded_verdicts.needs_accepted_bounds]),
     (waiting_calls.search_with_more_calls, [Requirement.NETWORK], [waiting_calls.needs_more_calls]),

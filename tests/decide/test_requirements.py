@@ -16,6 +16,7 @@ from tidegauge.checker.core.result.finding_kinds import FindingKind, Requirement
 from tidegauge.checker.decide.check import decided
 from tidegauge.checker.options import Options
 from tidegauge.checker.review import requirements
+from tidegauge.checker.review.plan import AFTER_RECOVERY
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -88,6 +89,24 @@ def test_a_skipped_row_of_a_plan_gives_no_pass(case, monkeypatch):
     outcome = decide(spec)
     assert {row.name for row in finish_outcome(spec, outcome).requirements if not row.is_met} == expected
     assert judge_outcome(spec, outcome) == 3
+
+
+def test_each_search_after_a_proof_of_recovery_is_listed_as_work():
+    listed_methods = {method for method, _, _ in requirements._WORK}
+    assert [row.name for row in AFTER_RECOVERY if row.method not in listed_methods] == []
+
+
+@pytest.mark.slow
+def test_a_livelock_gets_no_pass_if_the_plan_skips_the_prompt_runs(monkeypatch):
+    select_rows = Group._select_rows
+    monkeypatch.setattr(
+        Group, "_select_rows", lambda *given: (r for r in select_rows(*given) if "prompt" not in r.name)
+    )
+    bounds = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 2 }"
+    spec = load_spec(project("", redesign("timeouts/only-a-timeout-helps-wrong"), bounds))
+    outcome = decide(spec)
+    assert {prop.verdict.value for prop in outcome.invariants} == {"holds"}
+    assert Requirement.THRESHOLDS in {row.name for row in finish_outcome(spec, outcome).requirements if not row.is_met}
 
 
 @pytest.mark.slow
