@@ -27,8 +27,9 @@ jobs:
       image: debian:12
       options: --cap-add=SYS_ADMIN --cap-add=NET_ADMIN --init
     steps:
-      - name: Install what the checkout needs
-        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl git bzip2
+      # Debian's usual cargo is too old for Quint Connect.
+      - name: Install what the checkout needs, and a recent Rust
+        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl git bzip2 cargo-web
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v2
         with:
