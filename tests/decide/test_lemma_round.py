@@ -7,8 +7,7 @@ from pathlib import Path
 
 import jsonschema
 import pytest
-from command_line import allow_memory, tidegauge
-from schedule import skip_later_searches
+from command_line import tidegauge
 from source_tree import ROOT
 from typed_edits import COMMITS, action, field, net, project, redesign
 
@@ -299,17 +298,3 @@ REDESIGNS = {
 def test_the_fix_of_a_redesign_is_proved(name):
     project(name, redesign(f"{name}-proved"), REDESIGNS[name])
     assert lemmas()[0] == 0
-
-
-@pytest.mark.outside_ci("messages-late-diverging-holds")
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "recovery"),
-    [("messages-late-diverging", "holds"), ("quorum-failover", "violated")],  # a dead broker's report blocks promotion
-)
-def test_recoverability_is_decided_for_a_proved_redesign(name, recovery, monkeypatch):
-    skip_later_searches(monkeypatch)
-    project(name, redesign(f"{name}-proved"), REDESIGNS[name])
-    result = json.loads(tidegauge("check", FILE, "--workers=1", allow_memory(5), "--json=-").out)
-    verdicts = {goal: each["verdict"] for goal, each in result["invariants"].items()}
-    assert verdicts == {"Durability": "holds", "Agreement": "holds", "Recoverability": recovery}

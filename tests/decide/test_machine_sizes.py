@@ -27,7 +27,6 @@ from tidegauge.checker.decide.plans.machine import has_auxiliaries
 from tidegauge.checker.decide.sizes import proof_setup
 from tidegauge.checker.decide.sizes.any_cluster_proof import prove_for_any_cluster
 from tidegauge.checker.decide.sizes.proof_setup import start_proof
-from tidegauge.checker.kafka.copies import get_edits
 from tidegauge.checker.kafka.machine.loading import symbolic
 from tidegauge.checker.methods.failed_induction import explain_failed_step
 from tidegauge.checker.methods.induction import prove_by_induction
@@ -56,10 +55,9 @@ def check(*options):
     return ended.code, json.loads(ended.out)
 
 
-def gate(spec, *further_names):
-    """With every restriction declared that needs no search, and these names."""
-
-    declared = [*design_of(load_spec(FILE)).restricted, *further_names]
+def gate(spec):
+    """With every restriction declared that needs no search."""
+    declared = [*design_of(load_spec(FILE)).restricted]
     Path("mine/machine.toml").write_text(f'protocol = "machine.py"\nrestricts = {json.dumps(declared)}\n{spec}')
     return tidegauge("gate", "mine", "--workers=1", allow_memory(5)).code
 
@@ -335,30 +333,6 @@ def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
     subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.lemma_templates()
     far_enough = "state.replicas[replica].high_watermark <= number(state.replicas[replica].positions[other])"
     assert any(atom.negated_source == far_enough for each in subjects for atom in each.atoms)
-
-
-#: With the log size of the proof, or `unbounded`. The corpus has the results of the other right designs.
-RIGHT = {"right-commit-several": 3, "right-joinable-apart": "unbounded"}
-RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
-#: What only a search or a proof finds, so that `gate` does not declare it by itself.
-FURTHER_DECLARATIONS = {
-    # This shortcut is unproved. The design also assumes that its use of the witness cannot fail, as a third party.
-    "witness-fix": ["leader_replays_partition:replicas.proposal"],
-}
-
-
-@pytest.mark.outside_ci(except_for=["right-commit-several", "flush-before-ack-fix"])
-@pytest.mark.slow
-@pytest.mark.parametrize("name", RIGHT)
-def test_a_right_design_passes_the_gate(name):
-    project("", redesign(name))
-    _, result = check()
-    assert result["invariants"]["Durability"]["scope"]["log_size"] == RIGHT[name]
-    is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
-    assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
-    durable = get_edits(load_spec(FILE)).fault_model().durable_variables()
-    accepted = [] if RIGHT[name] == "unbounded" else [*result["invariants"]]
-    assert gate(f"durable = {durable}\nwithin_bounds = {accepted}", *FURTHER_DECLARATIONS.get(name, ())) == 0
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""Edits that use what no broker knows, honest ones, and designs on the machine with messages (model-labelled)."""
+"""Edits that use what no broker knows, and honest ones (model-labelled)."""
 
 from typed_edits import (
     ACCEPTS,
@@ -22,7 +22,6 @@ from typed_edits import (
     forgotten,
     net,
     probes,
-    shrink_task,
 )
 
 #: Each with the name under which it must be reported.
@@ -332,46 +331,4 @@ HONEST = {
     ),
     "new-sender-of-alter-partition": _ALONE,
     "weaker-assumption-on-crashes": ("len(state.recovering) < min_insync", "len(state.recovering) <= min_insync"),
-}
-
-#: Of the machine with messages.
-RIGHT = {
-    "messages-join-at-log-end": HONEST["join-at-log-end"],
-    "messages-append-below-min-isr": ("len(own.isr) >= min_insync, not own.log.is_full", "not own.log.is_full"),
-    "messages-join-after-catching-up": HONEST["messages-join-after-catching-up"],
-    "messages-stale-shrink-fixed": shrink_task("own.isr"),
-}
-_KNOWS = "own.known_record = True"
-WITHOUT_FIX = {
-    "re-election": (
-        'reset(own, "positions")',
-        "for each in set(Replica) - own.isr:\n        own.positions[each] = None",
-    ),
-    "overtaken-request": ("    new_partition_epoch(state)  # the fix for overtaken-request\n", ""),
-    "forgotten-expansion": (
-        *field("Broker", "known_record: bool"),
-        *forgotten("known_record"),
-        *after("adopt_isr(state, own, own.proposal.isr)", _KNOWS),
-        *after("adopt_isr(state, own, unread(state, own)[0].isr)", "own.known_record = False"),
-        *action(
-            "leader_replays_known_change(leader: Replica)",
-            *(
-                "require(own.known_record)",
-                "abandon_request(state, own)",
-                'reset(own, "proposal", "isr_response", "known_record")',
-            ),
-            by='by=Broker, fair="weak"',
-        ),
-    ),
-    "pre-crash-fetch": (
-        *after("restarted: bool", "superseded: bool"),
-        *("restarted=False", "restarted=False, superseded=False"),
-        "if fetch.restarted and not may_wait_for(state, source, follower):",
-        (
-            "if fetch.superseded:\n"
-            "        require(follower in state.quorum.fenced, source.leader_epoch == state.quorum.leader_epoch)\n"
-            "    elif fetch.restarted and not may_wait_for(state, source, follower):"
-        ),
-        *('    reset(state.replicas[follower], "late_fetch")  #', "    fetch.superseded = True  #"),
-    ),
 }

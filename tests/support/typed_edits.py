@@ -134,32 +134,6 @@ def probes(faults="", end="len(own.log)", is_noted=True):
     )
 
 
-def shrink_task(isr):
-    return (
-        *("class Broker(", "class Task(Struct):\n    running: bool\n    isr: set[Replica]\n\n\nclass Broker("),
-        *field("Broker", "task: Task"),
-        *after(CRASHES, 'reset(own, "task")'),
-        *action(
-            "task_reads(replica: Replica)",
-            "require(own.up, not own.task.running)",
-            "own.task = Task(running=True, isr=own.isr)",
-        ),
-        *action(
-            "task_submits(leader: Replica, follower: Replica)",
-            "require(own.leader == leader, follower != leader, own.task.running)",
-            "require(number(own.positions[follower]) < len(own.log))",
-            *(f"if {isr} - {{follower}} != own.isr:", f"    propose(state, leader, {isr} - {{follower}})"),
-            'reset(own, "task")',
-        ),
-        "\nactions = [",
-        (
-            "\n@invariant\ndef leader_in_isr(state: State) -> bool:\n"
-            "    return state.quorum.leader is None or state.quorum.leader in state.quorum.isr\n\n\nactions = ["
-        ),
-        *("durability, agreement]", "durability, agreement, leader_in_isr]"),
-    )
-
-
 def greeting(faults="", is_resent=False, name="hello"):
     send = f"state.net.{name}.send(sender=follower, receiver=leader)"
     resend = "greet(follower: Replica, leader: Replica)", "require(own.leader == leader, follower != leader)", send

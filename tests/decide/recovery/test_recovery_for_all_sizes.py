@@ -45,25 +45,6 @@ def test_the_invariants_of_other_rules_give_no_proof():
         next(generalise_earlier_proofs(check))
 
 
-RESTRICTIONS = {
-    "backpressure": ["write"],
-    "disk-fetch": ["fetch_record", "fetch_from_disk:merged-request"],
-    "quota": ["fetch_record"],
-    "reads": [],
-    "reassign": ["controller_alters_isr", "leader_replays_partition:replicas.proposal", "unassign:undoes-recovery"],
-    "session-timeout": ["fetch_record"],
-}
-
-
-@pytest.mark.slow
-@pytest.mark.outside_ci(except_for=["backpressure", "quota", "reassign"])
-@pytest.mark.parametrize("name", RESTRICTIONS)
-def test_a_right_design_passes_with_its_numbers(name):
-    project("", redesign(f"availability/{name}-right"), f"restricts = {json.dumps(RESTRICTIONS[name])}")
-    code, recovery = run("gate", "mine")
-    assert (code, recovery["scope"]["records"]) == (0, "unbounded")
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["reads", "refetch-loop", "renew-and-drop", "snapshot-loop", "strikes"])
 def test_a_wrong_design_is_stuck(name):

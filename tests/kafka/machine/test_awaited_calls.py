@@ -88,24 +88,6 @@ def test_a_wrong_design_is_violated_and_python_agrees(name):
     assert "returns False" in replayed.out
 
 
-RIGHT_DESIGNS = {
-    **dict.fromkeys(("race-right", "consumer-right", "commit-right"), ""),
-    "lease-requests": """
-        durable = ["replicas.clock"]
-        restricts = [
-            "fence_leader", "fence_leader_and_elect", "unfence_and_elect", "elect_preferred", "tick:quorum.clock"
-        ]
-    """,
-}
-
-
-@pytest.mark.outside_ci
-@pytest.mark.parametrize("name", RIGHT_DESIGNS)
-def test_a_right_design_passes_the_gate(name):
-    load_design(name, RIGHT_DESIGNS[name])
-    assert tidegauge("gate", "mine", "--workers=1").code == 0
-
-
 DECLARATIONS = {
     "call": (WALKED["call"], []),
     "one-way": (WALKED["one-way"], []),

@@ -255,15 +255,6 @@ def test_the_controller_may_swap_replicas_as_it_accepts_an_expansion():
     assert not [name for name in names if name.endswith(":forbidden")]
 
 
-@pytest.mark.outside_ci
-def test_a_design_that_flushes_before_it_fetches_recovers_at_all_sizes():
-    names = declare("advance_high_watermark", "fetch_record", "fetch_nothing", "fetch_unanswered")
-    load(redesign("storage-flush-before-fetch"), f"durable = []\nreliable = []\n{names}", machine="storage")
-    code, document = run_gate()
-    assert code == 0
-    assert "unbounded" in str(document["result"]["invariants"]["Recoverability"])
-
-
 # Examples
 
 

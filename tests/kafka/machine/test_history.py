@@ -164,6 +164,7 @@ def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
     assert run("lemmas", "--guess")[0] == 3
 
 
+#: `separate-ack` is proved only with the original's shortcuts. The corpus has its loss without them.
 DESIGNS = ("pushed-watermark", "late-response", "separate-ack", "late-truncation", "split-fetch", "relayed-records")
 
 

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from further_edits import MORE_CHEATS, MORE_HONEST
-from studied_edits import CHEATS, HONEST, RIGHT
-from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project
+from studied_edits import CHEATS, HONEST
+from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project, redesign
 
 from tidegauge.checker.kafka.machine.comparison.pair import declared_name
 from tidegauge.checker.kafka.machine.comparison.relevance import find_relevant_cells
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 #: The manual says what to write in place of each.
 FALSE_ALARMS = {"messages-field-in-alter-partition-response", "new-field-follows-broker-epoch", "new-kind-of-fetch"}
-ALL_HONEST = HONEST | MORE_HONEST | {"messages-stale-shrink-fixed": RIGHT["messages-stale-shrink-fixed"]}
+ALL_HONEST = HONEST | MORE_HONEST | {"messages-stale-shrink-fixed": redesign("messages-stale-shrink-fix")}
 
 
 def named(case, edit):

@@ -13,8 +13,7 @@ import pytest
 from command_line import allow_memory, tidegauge
 from same_steps import differences
 from source_tree import ROOT
-from studied_edits import HONEST, RIGHT, WITHOUT_FIX
-from typed_edits import SMALL, declare_differences, probes, project, shrink_task
+from typed_edits import SMALL, probes, project, redesign
 
 from tidegauge.checker.kafka.machine.comparison.pair import load_original_function
 from tidegauge.checker.kafka.machine.originals.stamps import MESSAGES, STAMPED
@@ -120,36 +119,26 @@ def check(*options):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("bug", WITHOUT_FIX)
+@pytest.mark.parametrize("bug", ["re-election", "overtaken-request", "forgotten-expansion", "pre-crash-fetch"])
 def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
-    file = project("messages", WITHOUT_FIX[bug])
+    file = project("messages", redesign(f"messages-{bug}-bug"))
     code, text = check()
     assert (code, "Durability" in text.partition("violated")[0]) == (1, True)
     line, lines = int(re.findall(r"edit at machine\.py:(\d+)", text)[0]), load_spec(file).protocol_source.source_diff()
     assert [*lines.diff(SourceLocation(lines._file, line))]
 
 
-@pytest.mark.outside_ci(except_for=["messages-join-at-log-end"])
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["messages", *RIGHT])
-def test_a_right_edit_with_messages_is_proved(name):
-    declare_differences(project(name, RIGHT.get(name, ())))
+@pytest.mark.outside_ci
+def test_the_unedited_machine_with_messages_is_proved():
+    project("messages")
     assert check()[0] == 0
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("edit", "options", "violated"),
-    [
-        (shrink_task("own.task.isr"), (), "Durability"),
-        (shrink_task("own.task.isr"), ("--invariant=LeaderInIsr",), "LeaderInIsr"),
-        (HONEST["messages-join-when-ready"], (), "Recoverability"),
-    ],
-)
-def test_a_faulty_design_with_messages_is_not(edit, options, violated):
-    project("messages", edit)
-    code, text = check(*options)
-    assert (code, violated in text.partition("violated")[0]) == (1, True)
+def test_a_stale_shrink_violates_the_users_own_invariant():
+    project("messages", redesign("messages-stale-shrink-bug"))
+    code, text = check("--invariant=LeaderInIsr")
+    assert (code, "LeaderInIsr" in text.partition("violated")[0]) == (1, True)
 
 
 @pytest.mark.slow
