@@ -120,7 +120,8 @@ def test_a_model_error_that_only_the_walks_meet_is_reported(events, monkeypatch)
 def test_larger_bounds_do_not_overtake_an_expected_violation(events):
     late = "len(state.acknowledged) < 3 or state.next_epoch < 4 or state.crashes_left > 0"
     own = "\nactions = [", f"\n@invariant\ndef few_acks(state: State) -> bool:\n    return {late}\n\n\nactions = ["
-    project("", (*own, "agreement]", "agreement, few_acks]"), f"{TWO}\nexpect.FewAcks = {{ violated = 16 }}")
+    spec = f'{TWO}\nwithin_bounds = ["Durability", "Agreement"]\nexpect.FewAcks = {{ violated = 16 }}'
+    project("", (*own, "agreement]", "agreement, few_acks]"), spec)
     assert tidegauge("gate", "mine", "--workers=1", "--no-cache").code == 0
     assert ("walks", 500_000) not in events
 
