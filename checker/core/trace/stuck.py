@@ -92,6 +92,12 @@ class FaultFreeRuns:
             if step.number not in self.clause.slow_steps or state in self._settled_states:
                 yield step
 
+    def list_judged_steps(self, state: State) -> Iterator[Step]:
+        """Yield the enabled steps whose effects the clause reads: the writes, and the steps that may be fault-free."""
+        for step, _ in (*self.clause.benign, *self.clause.writes):
+            if all(self.evaluator_for(part)(state) for part in conjuncts(step.enabled)):
+                yield step
+
     def _take_prompt_steps(self, state: State) -> Iterator[State]:
         want_time()
         steps = (step for step in self._list_unblocked_steps(state) if step.number in self.clause.prompt_steps)
@@ -142,7 +148,7 @@ class FaultFreeRuns:
         """Return the ranks of all states that fault-free runs reach from `start`, or None if one has recovered.
 
         The states in `known_stuck` are left out. Raises `UndecidedTraceError` if there are too many other states, or if
-        a bound may be what prevents recovery.
+        a bound may be what prevents recovery. Raises `ModelFault` if a model error may be what prevents it.
         """
         most_states = most_states or MOST_STATES
         ranks: dict[State, int] = {}
@@ -155,7 +161,19 @@ class FaultFreeRuns:
         # Test this last, since a recovery that is found is real even if other runs meet a bound.
         if any(map(self.evaluator_for(self.clause.at_bound), ranks)):
             raise UndecidedTraceError("a bound stops the recovery after the trace, so it may not be stuck")
+        self._raise_model_error(ranks)
         return ranks
+
+    def _raise_model_error(self, states: Iterable[State]) -> None:
+        """Raise the error of a step that has one, since the clause would misjudge that step.
+
+        A failed `assert` shows as a value out of range, such as a log of length -1. A write would then seem to append
+        nothing, and a fault-free step could seem to be a fault.
+        """
+        for state in states:
+            want_time()
+            for step in self.list_judged_steps(state):
+                self.apply_step(step, state)
 
 
 class Stall(NamedTuple):

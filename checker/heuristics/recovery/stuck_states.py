@@ -193,7 +193,7 @@ class StuckStateFinder:
         runs = FaultFreeRuns(trace.protocol, self._explorer.clause)
         steps_to = {trace.states[-1]: trace.steps}
         for state, _ in islice(runs.explore(trace.states[-1:]), MOST_STATES):
-            for step in runs.enabled_steps(state):
+            for step in runs.list_judged_steps(state):
                 try:
                     steps_to.setdefault(runs.apply_step(step, state), (*steps_to[state], step))
                 except ModelFault:

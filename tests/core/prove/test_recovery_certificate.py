@@ -12,7 +12,7 @@ from tidegauge.checker.core.prove.recovery_proof import RecoveryCertificate, Rec
 from tidegauge.checker.core.result.evidence.scope import Scope
 from tidegauge.checker.core.result.evidence.verdict import Exhausted, judged
 from tidegauge.checker.core.trace import stuck
-from tidegauge.model.errors import InternalError, UndecidedTraceError
+from tidegauge.model.errors import InternalError, ModelFault, UndecidedTraceError
 from tidegauge.model.language import Bool, Range, action, protocol, require
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.formula import Formula, Shape
@@ -146,6 +146,12 @@ def test_a_waived_condition_no_longer_blocks_a_step():
     rise = runs.protocol.steps[RISE]
     assert rise not in runs.enabled_steps((1, 0))
     assert rise in runs.enabled_steps((1, 0), waived=[rise.enabled])
+
+
+def test_a_model_error_makes_no_stall_even_in_a_step_that_does_not_count():
+    staged = counter(by=2, counts=ex.FALSE)
+    with pytest.raises(ModelFault):
+        stuck.stall_at(staged, staged.progress[0], (1, 0))
 
 
 def test_a_bound_or_a_limit_makes_no_stall(monkeypatch):

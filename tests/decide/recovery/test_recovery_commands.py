@@ -9,6 +9,7 @@ from command_line import schema, tidegauge
 from schedule import with_budgets
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon
+from typed_edits import WRITES, after, project
 
 from tidegauge.checker.base.verdict import Stopped
 from tidegauge.checker.core.result.outcome import unfinished
@@ -32,6 +33,17 @@ def test_any_method_decides_it_beside_an_invariant(method):
     assert verdicts == {"LeaderInIsr": "holds", NAME: "holds"}
     assert "pardon" in document["invariants"][NAME]["provisos"][1]
     assert "pardon eventually runs" in tidegauge("check", "mine.toml").unwrapped
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("properties", [(), ("--invariant", NAME)], ids=["all", "alone"])
+def test_a_failed_assertion_in_a_write_is_a_model_error_and_no_stall(properties):
+    project("small", after(WRITES, "assert not own.log"))
+    ended = tidegauge("check", "mine", *properties, "--workers", "1")
+    assert ended.code == 2
+    assert "assert not own.log" in ended.err
+    (error_run,) = Path("tidegauge-out/mine").glob("*-model_error.json")
+    assert tidegauge("replay", str(error_run), "--spec", "mine/machine.toml").code == 0
 
 
 @pytest.mark.slow
