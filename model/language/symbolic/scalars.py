@@ -19,7 +19,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, NoReturn
 
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.internal.switches import UNSTAGED
 from tidegauge.model.language import scalars
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
@@ -46,9 +46,9 @@ class Refused(ModelError):
     The code may still work if those loops are unrolled, so that it runs once for each value.
     """
 
-    def __init__(self, what: str, instead: str, *needed_terms: Term) -> None:
+    def __init__(self, what: str, instead: str, *needed_terms: Term, where: SourceLocation | None = None) -> None:
         why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
-        super().__init__(what, where=here(), why=why, instead=instead)
+        super().__init__(what, where=where or here(), why=why, instead=instead)
         self.variables = frozenset().union(*(term.free for term in needed_terms))
         # The draft is the record of the function that is running.
         if draft := symbolic_draft():

@@ -83,6 +83,13 @@ def test_the_symbolic_faults_can_do_all_that_those_at_fixed_bounds_can(name):
     assert any("__lost_response" in action for action in compare_faults(spec))
 
 
+def test_a_merged_request_that_never_runs_at_fixed_bounds_is_refused_at_its_line():
+    spec = load(redesign("availability/disk-fetch-right"), f'{THREE}\nrestricts = ["fetch_from_disk:merged-request"]')
+    with pytest.raises(ModelError, match="fetch_from_disk never runs") as refusal:
+        compare_faults(spec)
+    assert refusal.value.where == spec.full_protocol().action_named["fetch_from_disk"].place
+
+
 def start_machine_check(edits, settings=SAFETY):
     spec = load(edits, settings)
     options = Options(method="quick", workers=1)

@@ -47,7 +47,7 @@ class PartyRoles(Parties):
 
     def find_declared_partner(self, name: str) -> PartyRole | None:
         """Return the partner that the original's description gives this action. A new restart asks the controller."""
-        if any(self.pair.as_registration(step) is not step for step in self._list_steps(name)):
+        if any(self.pair.as_registration(step) is not step for step in self.list_steps(name)):
             return CONTROLLER_ROLE
         return next(iter(self._list_shipped_roles(name)[1:]), None)
 
@@ -81,11 +81,11 @@ class PartyRoles(Parties):
         """Return whether `author` is the party that changes a variable in this action, with both answers if it varies.
 
         Of a variable that each broker has, only the `holder`'s counts. None stands for a broker that takes no part.
+        The action must have a step, since the answer is read from its steps.
         """
         cells = [cell for cell in self.pair.copy.cells if f"{cell.path._variable}.".startswith(f"{variable}.")]
         answers: dict[bool, set[bool]] = {True: set(), False: set()}  # by whether the step assigns the cell
-        steps = self._list_steps(name)
-        for step in steps:
+        for step in self.list_steps(name):
             caller, partner = (self._name_party(role, step) for role in ends)
             if caller == partner:
                 continue
@@ -95,9 +95,9 @@ class PartyRoles(Parties):
                 if is_held or not self.key_types.get(cell.path.names[0]):
                     party = self.find_author(step, (caller, partner), cell.number)
                     answers[cell.number in assignments_of(step)].add(party == self._name_party(author, step))
-        return (answers[True] or answers[False]) if steps else {True, False}
+        return answers[True] or answers[False]
 
-    def _list_steps(self, name: str) -> list[Step]:
+    def list_steps(self, name: str) -> list[Step]:
         return [step for step in self.pair.copy.steps if step.action == name]
 
     def _name_party(self, role: PartyRole, step: Step) -> str:

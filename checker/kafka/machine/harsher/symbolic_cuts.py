@@ -34,6 +34,10 @@ class _Exchange(NamedTuple):
     partner: PartyRole
     is_declared: bool  # whether the original's description names this partner
 
+    def build_refusal(self, what: str, instead: str) -> Refused:
+        """Return an error at the action's line. The action has returned by now, so no line of the user's is running."""
+        return Refused(what, instead, where=self.parties.pair.copy.action_named[self.action].place)
+
 
 def list_cuts(parties: PartyRoles, action: ActionFunction, is_unedited: bool) -> Iterator[ActionFunction]:
     """Yield a fault for each party that the action may ask, and each way in which the step can end early."""
@@ -72,7 +76,8 @@ def _cut_step(exchange: _Exchange, loss: Loss, run_action: Function, *_arguments
     if loss is not Loss.UNANSWERED:
         has_ended, before_end = _end_before(draft, uses.find_request)
     if uses.is_in_loop:
-        raise Refused("a message can be lost in the middle of a loop", "Use the other actor before that loop")
+        problem = "a message can be lost in the middle of a loop"
+        raise exchange.build_refusal(problem, "Use the other actor before that loop")
     require(wrap(has_ended), loss is Loss.RESPONSE or before_end is not start)
     is_handled = loss is Loss.RESPONSE
     draft.state = (
@@ -215,7 +220,11 @@ class _Authors:
 
     def _is_authors(self, name: str, holder: PartyRole | None) -> Term:
         parties, action, *ends, _ = self._exchange
+        if not parties.list_steps(action):
+            problem = f"{action} never runs at the first bounds, where its lost messages are derived"
+            raise self._exchange.build_refusal(problem, "Make it a branch of an action that runs there")
         answers = parties.compare_authors(action, ends, self._author, name, holder)
         if len(answers) > 1:
-            raise Refused(f"both actors of {action} may change {name}", "Split the action at its request")
+            problem = f"both actors of {action} may change {name}"
+            raise self._exchange.build_refusal(problem, "Split the action at its request")
         return t.TRUE if True in answers else t.FALSE
