@@ -33,7 +33,7 @@ from tidegauge.checker.review.conditions import has_open_bounds, recovery_holds
 from tidegauge.checker.review.thresholds.longer_logs import find_stuck_at_larger_bounds
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.keys import RELIABLE
-from tidegauge.model.errors import TraceError
+from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.language.recovery import recovery_of
 
 #: The lossy protocol has extra actions that drop a message, and their names begin with this.
@@ -73,16 +73,25 @@ def check_at_base_bounds(conclusion: Conclusion, plan: Plan) -> Iterator[Finding
         message += f" If they always arrive, list them under {RELIABLE}."
         yield Finding(FindingKind.LOSSES_OPEN, message, RELIABLE, requirements=_NETWORK)
     except RECOVERY_ERRORS as error:
-        message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
-        yield Finding(FindingKind.UNDECLARED, message, RELIABLE, requirements=_NETWORK)
+        yield _describe_unfinished_search(conclusion.spec, error)
 
 
 def search_longer_logs(conclusion: Conclusion, plan: Plan) -> Iterator[Finding]:
     """Run the plan with lossy messages and longer logs, and report a stuck state if it finds one."""
-    yield from _report_stuck_state(
-        conclusion,
-        find_stuck_at_larger_bounds(lossy_check_of(conclusion).spec, conclusion.options, conclusion.clock, plan),
-    )
+    lossy_spec = lossy_check_of(conclusion).spec
+    try:
+        verdict = find_stuck_at_larger_bounds(lossy_spec, conclusion.options, conclusion.clock, plan)
+    except ModelFault as error:
+        yield _describe_unfinished_search(conclusion.spec, error)
+    else:
+        yield from _report_stuck_state(conclusion, verdict)
+
+
+def _describe_unfinished_search(spec: Spec, error: Exception) -> Finding:
+    """The error is not raised, since its run may need a loss that the user's own protocol lacks."""
+    kind_names = listed(list_undeclared_kinds(spec))
+    message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
+    return Finding(FindingKind.UNDECLARED, message, RELIABLE, requirements=_NETWORK)
 
 
 def _report_stuck_state(conclusion: Conclusion, verdict: InvariantOutcome | None) -> Iterator[Finding]:

@@ -36,12 +36,17 @@ def test_any_method_decides_it_beside_an_invariant(method):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("properties", [(), ("--invariant", NAME)], ids=["all", "alone"])
-def test_a_failed_assertion_in_a_write_is_a_model_error_and_no_stall(properties):
-    project("small", after(WRITES, "assert not own.log"))
+@pytest.mark.parametrize(
+    ("length", "properties"),
+    [(1, ()), (1, ("--invariant", NAME)), (3, ("--invariant", NAME))],
+    ids=["all", "alone", "longer-logs"],
+)
+def test_a_failed_assertion_in_a_write_is_a_model_error_and_no_stall(length, properties):
+    assertion = f"assert len(own.log) < {length}"
+    project("small", after(WRITES, assertion), f'within_bounds = ["{NAME}"]')
     ended = tidegauge("check", "mine", *properties, "--workers", "1")
     assert ended.code == 2
-    assert "assert not own.log" in ended.err
+    assert assertion in ended.err
     (error_run,) = Path("tidegauge-out/mine").glob("*-model_error.json")
     assert tidegauge("replay", str(error_run), "--spec", "mine/machine.toml").code == 0
 

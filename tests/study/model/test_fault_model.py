@@ -268,6 +268,14 @@ def in_longer_logs(edits):
 
 
 @pytest.mark.slow
+def test_a_model_error_in_longer_logs_leaves_losses_unchecked(monkeypatch):
+    instead_of(monkeypatch, search_longer_logs, lambda *_: None)  # as if the samples without losses had missed it
+    ending = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "assert len(own.log) < 3")))
+    (finding,) = (caveat for caveat in ending.caveats if caveat.kind is FindingKind.UNDECLARED)
+    assert "fails an assertion" in finding.text
+
+
+@pytest.mark.slow
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
     kinds = [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).caveats]
