@@ -43,7 +43,7 @@ def small(name, features=None):
     return load_spec(name).changed({**SMALL, "epochs": "unbounded"}, features)
 
 
-@pytest.mark.slow
+@pytest.mark.required
 def test_a_proof_for_all_sizes_gives_the_verdict():
     outcome = check(load_spec("strong/policy-kip-279").changed({"replicas": 2, **BOTH}))
     assert (outcome.verdict, {each.method for each in outcome.invariants}) == (Verdict.HOLDS, {PROOF})

@@ -41,7 +41,7 @@ def count_waiting_calls(spec: Spec) -> int:
 def has_calls(spec: Spec) -> bool:
     if spec._is_machine:
         return bool(count_waiting_calls(spec))
-    return any(action._origin for action in spec.full_protocol().actions)
+    return any(action._origin for action in spec.window().full_protocol().actions)
 
 
 def states_waiting_calls(spec: Spec) -> bool:
