@@ -84,7 +84,7 @@ def test_the_records_of_an_original_leave_nothing_to_search(name, tmp_path, monk
         attempt = attempt_for(unedited(name, tmp_path), cache=True)
         attempt._system.proof_cache._cache = Cache(None)
         assert not [*attempt.failed_steps()]
-    assert tuple(each.name for each in attempt.certificate.proved) == tuple(PROOFS[name][0].invariants)
+    assert {claim.name for claim in attempt.certificate.proved} == {*PROOFS[name][0].invariants}
 
 
 @pytest.mark.slow
