@@ -152,8 +152,17 @@ def test_the_expectation_is_held_against_the_specs_own_bounds() -> None:
     assert "! my-spec/nodes-3-spare-0: OneLeader holds; the spec expects: violated in 5 steps." in ended.unwrapped
     assert ended.unwrapped.count("the spec expects: ") == 1
     assert tidegauge("compare", "my-spec.toml", "--quiet").code == 1
-    written()
+    written(SPEC.replace("[1, 2, 3]", "[2, 3]"))
     assert tidegauge("compare", "my-spec.toml", "--quiet").code == 0
+
+
+@pytest.mark.slow
+def test_a_size_that_tests_nothing_leaves_a_comparison_inconclusive() -> None:
+    """A single node cannot be two leaders."""
+    written()
+    ended = tidegauge("compare", "my-spec.toml")
+    assert ended.code == 3
+    assert "nodes-1-spare-0: OneLeader cannot fail" in ended.unwrapped
 
 
 @pytest.mark.slow("command1")
