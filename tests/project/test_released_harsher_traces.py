@@ -32,6 +32,8 @@ TRACES = {
 }
 #: Today's lost messages give no step with the name and the effect that these traces have guessed.
 UNCONFIRMED = ("lost-message", "second-lost-message")
+#: Today's faults for these shortcuts have other formulas, so the model's hash differs although the states do not.
+RESTATED = ("high-watermark", "log-start")
 
 
 @pytest.fixture(scope="module")
@@ -62,7 +64,8 @@ def test_a_trace_replays_explains_and_exports(projects, name):
     replayed = tidegauge("replay", *arguments)
     assert replayed.code == (3 if name in UNCONFIRMED else 0)
     is_guessed = not TRACES[name][0].isdisjoint((RESPONSES, MESSAGES))
-    assert is_guessed or not replayed.err
+    has_other_hash = is_guessed or name in RESTATED
+    assert has_other_hash or not replayed.err
 
     explained = tidegauge("explain", *arguments)
     assert explained.code == 0, explained.err
@@ -76,4 +79,4 @@ def test_a_trace_replays_explains_and_exports(projects, name):
     again = json.loads(Path("again.json").read_bytes())
     for key in ("bounds", "invariant", "steps", "states"):
         assert again[key] == stored[key]
-    assert is_guessed or again["model_hash"] == stored["model_hash"]
+    assert has_other_hash or again["model_hash"] == stored["model_hash"]
