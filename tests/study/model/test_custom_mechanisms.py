@@ -117,8 +117,9 @@ def test_a_timed_out_request_loses_a_record_only_if_the_leader_reverts_its_isr()
 @pytest.mark.slow
 def test_every_command_works_with_a_mechanism():
     spec(TIMEOUT, features='on_timeout = "revert"')
+    idle = 'never_enabled = ["unfence_and_elect", "fetch_out_of_range", "register_uncleanly"]'
     Path("fixed.toml").write_text(
-        f'extends = "mine.toml"\n[features]\non_timeout = "keep-maximal-isr"\n[expect]\n{LOSS} = "holds"'
+        f'extends = "mine.toml"\n{idle}\n[features]\non_timeout = "keep-maximal-isr"\n[expect]\n{LOSS} = "holds"'
     )
     trace = f"tidegauge-out/mine-{LOSS}.json"
     expected = {
