@@ -64,8 +64,11 @@ def test_a_trace_replays_explains_and_exports(projects, name):
     replayed = tidegauge("replay", *arguments)
     assert replayed.code == (3 if name in UNCONFIRMED else 0)
     is_guessed = not TRACES[name][0].isdisjoint((RESPONSES, MESSAGES))
-    has_other_hash = is_guessed or name in RESTATED
-    assert has_other_hash or not replayed.err
+    if name in RESTATED:
+        (warning,) = replayed.err.splitlines()
+        assert "its steps still apply" in warning
+    else:
+        assert is_guessed or not replayed.err
 
     explained = tidegauge("explain", *arguments)
     assert explained.code == 0, explained.err
@@ -79,4 +82,5 @@ def test_a_trace_replays_explains_and_exports(projects, name):
     again = json.loads(Path("again.json").read_bytes())
     for key in ("bounds", "invariant", "steps", "states"):
         assert again[key] == stored[key]
-    assert has_other_hash or again["model_hash"] == stored["model_hash"]
+    has_other_hash = again["model_hash"] != stored["model_hash"]
+    assert is_guessed or has_other_hash == (name in RESTATED)
